@@ -100,13 +100,19 @@ function read(
     ['.', own],
     ...others.map(part => [part.path, reportOf(part.history, part.run, glossary)] as const),
   ])
-  const counting = run.scenarios.flatMap(({ id, flaky }): Counting[] => {
+  const counting = run.scenarios.flatMap(({ id, flaky, scope: { caveats } }): Counting[] => {
     const path = run.takes?.[id] ?? '.'
     // A scenario whose cluster never came up is recorded only in conclusion.json.
     const from = [reports.get(path), report].find(one => one?.scenarios.some(scenario => scenario.id === id))
     const scenario = from?.scenarios.find(one => one.id === id)
     return from && scenario
-      ? [{ report: from, scenario: { ...scenario, flaky }, path: from === report ? '.' : path }]
+      ? [
+          {
+            report: from,
+            scenario: { ...scenario, flaky, scope: { ...scenario.scope, caveats } },
+            path: from === report ? '.' : path,
+          },
+        ]
       : []
   })
   const { ending, exitCode, reasons, scope, damage, runChecks, made, again, versions } = report

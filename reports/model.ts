@@ -88,6 +88,8 @@ export interface ScenarioReport {
   expected?: string
   ending: Ending
   countsAs?: JudgedScenario['countsAs']
+  uncovered?: JudgedScenario['uncovered']
+  unexplained?: JudgedScenario['unexplained']
   flaky?: true
   /** the full text, as in run.json */
   why: string
@@ -272,9 +274,9 @@ function neverBegun(run: JudgedRun, begun: ScenarioReport[], glossary: Glossary)
   return run.scenarios
     .filter(({ id }) => !begun.some(scenario => scenario.id === id))
     .map(scenario => {
-      const { id, title, verdict: ending, countsAs, why, covers, scope } = scenario
+      const { id, title, verdict: ending, countsAs, unexplained, why, covers, scope } = scenario
       const blank = blankScenario({ id, system: systemOf(id), title, ending, reasons: reasonsOf(scenario) })
-      return { ...blank, countsAs, why, rows: rowsProven(covers, [], glossary), scope }
+      return { ...blank, countsAs, unexplained, why, rows: rowsProven(covers, [], glossary), scope }
     })
 }
 
@@ -329,6 +331,8 @@ function scenarioReport(view: ScenarioFrame, inRun: JudgedScenario, known: Known
     expected: view.begin?.expected,
     ending: inRun.verdict,
     countsAs: inRun.countsAs,
+    uncovered: inRun.uncovered,
+    unexplained: inRun.unexplained,
     flaky: inRun.flaky,
     why: inRun.why,
     reasons: reasonsOf(inRun).map(reason => readable(reason, checks, limits)),

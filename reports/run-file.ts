@@ -85,6 +85,10 @@ export interface ScenarioEnd {
   verdict: Ending
   /** Set if all its failures were expected: what it adds to the verdict of the run instead of `fail`. */
   countsAs?: 'pass' | 'inconclusive' | undefined
+  /** the cases that another case's expected failure kept from a result, if nothing else makes it inconclusive */
+  uncovered?: string[]
+  /** why it, or in a resumed suite an earlier attempt, has no result, unless the cause is on Haywire's side */
+  unexplained?: Unexplained | undefined
   /** it failed in one attempt and passed in another */
   flaky?: true
   covers: string[]
@@ -109,6 +113,12 @@ export interface ScenarioEnd {
   scope?: Scope
   /** what its clients wrote */
   made?: Tally[]
+}
+
+export interface Unexplained {
+  why: string
+  /** the cluster gave an answer that is neither right nor wrong, such as an error message */
+  isAnswer?: true
 }
 
 export interface Failure extends Pick<VerdictEvent, 'undecided' | 'details'> {

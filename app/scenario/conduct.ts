@@ -274,7 +274,7 @@ async function conclude(healed: Healed): Promise<ScenarioResult> {
     destroying: leftovers.destroying,
     spoiled: hostOverloadIn(view, verdicts) ?? problems.droppedByHost,
   })
-  return { ...result, failures: markExpected(result.failures, excused, view.events) }
+  return { ...result, failures: markExpected(result.failures, excused, view.events, verdicts) }
 }
 
 /** Returns the time of the event. */

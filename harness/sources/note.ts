@@ -5,7 +5,7 @@ import { withoutSecrets } from '../text/secrets-in-text.ts'
 import type { PollResult } from '../time/eventually.ts'
 import { judgedOutput, sayEach, type LineFilter } from './judged-lines.ts'
 import type { NamedCheck, SyncedItem } from './keys.ts'
-import { NoEvidence, OnlyTimeouts, picturedNow, ProductError } from './output.ts'
+import { NoEvidence, OnlyTimeouts, picturedNow, ProductError, UnclearAnswer } from './output.ts'
 import type { Place } from './placeholders.ts'
 
 export interface Answer extends SourceResult {
@@ -47,5 +47,10 @@ export function requireEvidence(answers: SourceResult[], observed: string): void
   const unknown = answers.filter(({ answer }) => answer === null)
   if (unknown.length === 0 || answers.some(({ answer }) => answer === false)) return
   if (unknown.some(({ isProductError }) => isProductError)) throw new ProductError(observed)
+  if (unknown.some(hasAnswered)) throw new UnclearAnswer(observed)
   throw unknown.every(({ output }) => output.timedOut) ? new OnlyTimeouts(observed) : new NoEvidence(observed)
+}
+
+function hasAnswered({ output: { text, timedOut, unanswered, incomplete } }: SourceResult): boolean {
+  return text.trim() !== '' && !timedOut && !unanswered && incomplete === undefined
 }

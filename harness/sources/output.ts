@@ -27,6 +27,11 @@ export class ProductError extends NoEvidence {
   override name = 'ProductError'
 }
 
+/** Thrown by a poll that got a complete answer, which is neither the expected one nor a wrong one. */
+export class UnclearAnswer extends NoEvidence {
+  override name = 'UnclearAnswer'
+}
+
 /**
  * Takes the screenshot of a page that failed its check now. If it waited for the end of the step, the time limit
  * might have interrupted the next read of that page, which closes it.

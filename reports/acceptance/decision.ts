@@ -21,6 +21,7 @@ import {
   type Scope,
 } from '../verdict/scope.ts'
 import { byImportance } from '../verdict/topics.ts'
+import { sayUnexplained } from '../verdict/unexplained.ts'
 import { caseFindings, hasEverFailed } from './case-findings.ts'
 import type { Details } from './details.ts'
 import type { AcceptancePhrase } from './phrases.ts'
@@ -114,6 +115,7 @@ export function acceptanceDecisionOf(
       }),
     ...tested.flatMap(one => expectedFailures(one, cases)),
     ...flakyIn(tested, runs, cases),
+    ...runs.flatMap(passedLater),
     ...tested.flatMap(testedAgain),
     ...runs.flatMap(run => damageOf(run, isRetested(run, tested, runs))),
     ...runs.flatMap(endedOtherwise),
@@ -181,6 +183,15 @@ function flakyIn(tested: Tested[], runs: AcceptanceRun[], cases: PlanResults['ca
     ...tested.filter(({ id }) => ids.includes(id)).map(({ title }) => title),
     ...cases.filter(({ flaky }) => flaky).map(caseName),
   ].map(about => ({ kind: 'flaky', about, why: '' }))
+}
+
+/** The scenarios of a resumed suite whose earlier attempt the cluster may have kept from a result. */
+function passedLater({ concluded }: AcceptanceRun): DecisionReason[] {
+  return (concluded?.scenarios ?? []).flatMap(one =>
+    one.unexplained && countedEnding(one) === 'pass'
+      ? { kind: 'unexplained attempt', about: one.title, why: sayUnexplained(one.unexplained) }
+      : [],
+  )
 }
 
 function documentedRequirements(tested: Tested[], runs: AcceptanceRun[]): RequirementResult[] {
@@ -313,6 +324,7 @@ const fromGravest = [
   'reservation',
   'known weakness',
   'product error',
+  'unexplained attempt',
   'dropped case',
   'edited case',
   'other version',

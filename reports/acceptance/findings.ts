@@ -10,6 +10,7 @@ export const findingLabels: Record<DecisionReason['kind'], AcceptancePhrase> = {
   broken: 'broken-check',
   'failed case': 'failed-case',
   'product error': 'earlier-error',
+  'unexplained attempt': 'earlier-unknown',
   'dropped case': 'dropped-case',
   'edited case': 'edited-case',
   'other version': 'other-version',

@@ -133,6 +133,7 @@ const english = {
   'known-weakness': 'Expected failure, not seen in this test',
   flaky: 'Flaky (failed in one attempt, passed in another)',
   'did-not-pass-at-first': 'Did not pass at first, and was retested',
+  'earlier-unknown': 'Unexplained earlier attempt',
   'earlier-error': 'Error in an earlier attempt',
   'dropped-case': 'Dropped after testing had begun',
   'edited-case': 'Passed after an edit',

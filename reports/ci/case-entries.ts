@@ -21,11 +21,22 @@ export function caseEntry(planCase: CaseResults, report: RunReport): Counting {
   const head = { id: `case/${id}`, system: report.target.system, title: caseName(planCase), ending, reasons, flaky }
   if (!decisive || ending === 'skipped')
     return { report, planCase, scenario: { ...blankScenario(head), expected, rows }, path: '.' }
-  const { run, from, to, outages } = decisive
+  const { run, from, to, outages, countsAs } = decisive
   // In a chain, a check that failed another case is not this one's failure.
   const checks = decisive.scenario.checks.filter(({ verdict }) => verdict !== 'fail' || result === 'fail')
   const unseen = decisive.scenario.unseen.filter(({ notApplicable }) => !notApplicable)
-  const scenario: ScenarioReport = { ...decisive.scenario, ...head, expected, rows, from, to, checks, unseen, outages }
+  const scenario: ScenarioReport = {
+    ...decisive.scenario,
+    ...head,
+    expected,
+    rows,
+    from,
+    to,
+    checks,
+    unseen,
+    outages,
+    countsAs,
+  }
   return { report: run.report, planCase, scenario, path: run.folder }
 }
 

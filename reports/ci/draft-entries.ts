@@ -30,7 +30,14 @@ function draftsOfCase({ id, result, steps, decisive }: CaseResults): Draft[] {
   if (result !== 'fail' || decisive?.scenario.ending !== 'fail') return []
   const stepOf = (name: string): number | undefined =>
     steps.find(({ parts }) => parts.some(({ check, outcome }) => check === name && outcome === 'fail'))?.number
-  const byStep = Map.groupBy(unexpectedIn(decisive.scenario.reasons), stepOf)
+  const { reasons, scope } = decisive.scenario
+  // The check may be unexpected only in another case of the chain.
+  const isListed = (name: string): boolean =>
+    (scope.expectedFailures ?? []).some(one => one.case === id && one.check === name && one.step === undefined)
+  const byStep = Map.groupBy(
+    unexpectedIn(reasons).filter(name => !isListed(name)),
+    stepOf,
+  )
   return Array.from(byStep, ([step, checks]) => ({ place: { case: id, step }, checks }))
 }
 

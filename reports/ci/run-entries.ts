@@ -1,8 +1,11 @@
 // A run as JUnit and Allure list it: each scenario from the part that counts, and one entry for the run as a whole.
 import { worst } from '../../harness/check.ts'
 import { blankScenario, type ScenarioReport } from '../model.ts'
-import { runsCases, type CaseResults, type RunReport } from '../test-plan/results.ts'
+import { reservationsOf } from '../test-plan/reservations.ts'
+import { changesOf, runsCases, type CaseResults, type RunReport } from '../test-plan/results.ts'
+import { caseName } from '../test-plan/words.ts'
 import { gravestEnding } from '../verdict/overall.ts'
+import { sayChange } from '../verdict/remaining-changes.ts'
 import { sayNoLimit } from '../verdict/scope.ts'
 import { caseEntry } from './case-entries.ts'
 import { stepNamer } from './stable-names.ts'
@@ -26,10 +29,11 @@ export function entriesOf(
   report: RunReport,
   scenarios: Counting[] = report.scenarios.map(scenario => ({ report, scenario, path: '.' })),
 ): Counting[] {
+  const notes = notesOn(report)
   const counting = [
     ...(report.plan?.cases ?? []).map(one => caseEntry(one, report)),
     ...scenarios.filter(({ scenario }) => !runsCases(scenario.id, report.plan)),
-  ]
+  ].map(entry => withNotes(entry, notes))
   const gravest = gravestEnding(['pass', ...counting.map(({ scenario }) => scenario.countsAs ?? scenario.ending)])
   // A case of an earlier run may be worse than this run.
   const explained = gravestEnding([gravest, report.ending]) === gravest
@@ -51,6 +55,31 @@ export function entriesOf(
   return [...counting, { report, scenario, path: '.' }]
 }
 
+/** `about` is the name of a case, or else the id of a scenario. */
+type Note = { about: string; text: string }
+
+function notesOn(report: RunReport): Note[] {
+  const cases = report.plan?.cases ?? []
+  return [
+    ...reservationsOf(cases).map(({ about, why }) => ({ about, text: `reservation: ${why}` })),
+    ...changesOf(report).map(change => {
+      const planCase =
+        cases.find(({ id }) => id === change.planStep?.case) ??
+        cases.find(one => one.decisive?.scenario.id === change.scenario)
+      return { about: planCase ? caseName(planCase) : change.scenario, text: `not undone: ${sayChange(change)}` }
+    }),
+  ]
+}
+
+function withNotes(entry: Counting, notes: Note[]): Counting {
+  const { scenario, planCase } = entry
+  const own = notes.flatMap(({ about, text }) => (about === (planCase ? caseName(planCase) : scenario.id) ? text : []))
+  return {
+    ...entry,
+    scenario: { ...scenario, scope: { ...scenario.scope, caveats: [...own, ...scenario.scope.caveats] } },
+  }
+}
+
 /** What a scenario left out, as the tests that JUnit and Allure show as skipped. */
 export function skippedIn({ unseen, scope }: ScenarioReport, report: RunReport): { name: string; why: string }[] {
   const nameOf = stepNamer(report)
@@ -69,7 +98,8 @@ export function skippedIn({ unseen, scope }: ScenarioReport, report: RunReport):
 
 /** `expected failure (OPS-12)`, if that check's failure is one. Without a check, if the whole scenario is excused. */
 export function sayExcuse({ scenario, planCase }: Counting, check?: string): string | undefined {
-  const { reasons, countsAs } = planCase?.decisive?.scenario ?? scenario
+  const { reasons } = planCase?.decisive?.scenario ?? scenario
+  const { countsAs } = planCase?.decisive ?? scenario
   const own = reasons.filter(reason => (check === undefined ? countsAs === 'pass' : reason.check === check))
   const given = [...new Set(own.flatMap(({ expected }) => expected ?? []))]
   return given.length > 0 ? `expected failure (${given.join('; ')})` : undefined

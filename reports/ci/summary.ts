@@ -7,11 +7,13 @@ import { countedEnding, rerunOf, type Ending, type RecordedOutage } from '../run
 import { count, inShort, precise, sayCounted } from '../say.ts'
 import { headline, words } from '../terminal/end-text.ts'
 import { scopeLines } from '../terminal/scope-lines.ts'
-import { runsCases, countedResult, type CaseResults, type RunReport } from '../test-plan/results.ts'
+import { reservationLines } from '../test-plan/reservations.ts'
+import { changesOf, runsCases, countedResult, type CaseResults, type RunReport } from '../test-plan/results.ts'
 import { caseName, resultWords, sayCases } from '../test-plan/words.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { gravestEnding } from '../verdict/overall.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
+import { remainingTitle, sayChange } from '../verdict/remaining-changes.ts'
 import type { JudgedScenario } from '../verdict/verdict.ts'
 import { withPlainIds } from '../plain-ids.ts'
 import { attemptLines, endingOf } from './case-entries.ts'
@@ -73,6 +75,8 @@ export function markdownSummary(run: JudgedRun, report: RunReport): string {
     ...section(plan ? 'What did not pass' : 'Why it did not pass', why),
     ...(drafts.length > 0 ? [draftsIntro, drafts.map(line => `    ${line}`).join('\n')] : []),
     ...section('Expected failures', expectedLines(run.scope)),
+    ...section('Reservations', reservationLines(cases)),
+    ...section(remainingTitle, changesOf(report).map(sayChange)),
     ...section(
       'Repeated cases',
       cases.flatMap(one => attemptLines(one).map(line => `${one.id}: ${line}`)),

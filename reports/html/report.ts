@@ -7,7 +7,7 @@ import { nightsOf } from '../trends/nightly-runs.ts'
 import type { RunFile } from '../run-file.ts'
 import { count, precise, sayCounted } from '../say.ts'
 import { sayCases } from '../test-plan/words.ts'
-import { countedResult, type RunReport } from '../test-plan/results.ts'
+import { changesOf, countedResult, type RunReport } from '../test-plan/results.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { lacking, sayScope } from '../verdict/scope.ts'
 import { script, style } from './assets.ts'
@@ -23,7 +23,7 @@ import { scopeSection } from './scope.ts'
 import { evidenceShownBy, planSections } from './test-plan.ts'
 import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayDataLoss, sayLost } from './words.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
-import { remainingTitle, sayChange, type RemainingChange, changesToShow } from '../verdict/remaining-changes.ts'
+import { remainingTitle, sayChange, type RemainingChange } from '../verdict/remaining-changes.ts'
 import { expectedLines, qualified } from '../verdict/qualified.ts'
 import { resumedNotice } from './resumed.ts'
 
@@ -80,7 +80,7 @@ export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageO
 ${icons}
 ${verdictFirst(report, { ...options, known, listed, packed })}
 <main>
-${changesSection(changesToShow(concluded?.remainingChanges ?? report.remainingChanges, report.ending === 'pass'))}
+${changesSection(changesOf({ ...report, remainingChanges: concluded?.remainingChanges ?? report.remainingChanges }))}
 ${plan ?? (several && overviewSection(listed, known))}
 ${sections}
 ${runChecksSection(report.runChecks)}

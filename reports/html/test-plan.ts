@@ -3,6 +3,7 @@ import { realpathSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { Exhibits, type Exhibit } from '../evidence.ts'
 import type { CaseAttempt } from '../test-plan/attempts.ts'
+import { reservationLines } from '../test-plan/reservations.ts'
 import type { CaseResults, PlanResults } from '../test-plan/results.ts'
 import type { StepResults } from '../test-plan/steps.ts'
 import { caseName, resultTones, resultWords, type PlanResult } from '../test-plan/words.ts'
@@ -17,6 +18,7 @@ export function planSections(plan: PlanResults, exhibits: Exhibits): Markup {
   const shown = exhibitsOf(plan, exhibits)
   return html`<section class="card overview" id="scenarios"><h2>Cases</h2><table class="stack cases">
 <thead><tr><th>Result</th><th>Case</th></tr></thead><tbody>${plan.cases.map(caseRow)}</tbody></table></section>
+${reservationSection(plan)}
 ${plan.cases.map((one, index) => caseSection(one, index, shown, exhibits.folder))}
 ${requirementSection(plan)}`
 }
@@ -97,6 +99,11 @@ function attemptLine(attempt: CaseAttempt, name: string | false, folder: string)
     : outdated && 'The case has been edited since.'
   return html`<p class="attempt">${name}${sayDate(run.report.startedAt)}: ${resultWords[result]}.
 ${sayScope(scenario.scope)}. ${remark} ${link}</p>`
+}
+
+function reservationSection({ cases }: PlanResults): Markup | false {
+  const items = reservationLines(cases).map(line => html`<li>${line}</li>`)
+  return items.length > 0 && html`<section class="card"><h2>Reservations</h2><ul>${items}</ul></section>`
 }
 
 function requirementSection({ requirements }: PlanResults): Markup | false {

@@ -24,6 +24,7 @@ import { changeLines } from './change-lines.ts'
 import { changesToShow } from '../verdict/remaining-changes.ts'
 import { expectedLines, qualified, withLabels } from '../verdict/qualified.ts'
 import { draftEntries, draftsIntro } from '../ci/draft-entries.ts'
+import { sayUncovered } from '../verdict/expected-failures.ts'
 import { hasBegun } from '../verdict/left.ts'
 
 export const words: Record<Ending, string> = {
@@ -131,6 +132,7 @@ function expectedFailureLines(run: JudgedRun, plan: PlanResults | undefined): st
   return [
     ...expectedLines(run.scope),
     ...cutShort.map(({ id, scope }) => oneLine(`an expected failure ended ${id} early: ${sayLeftOut(scope)}`)),
+    ...run.scenarios.flatMap(({ uncovered }) => (uncovered ? oneLine(sayUncovered(uncovered)) : [])),
     ...(drafts.length > 0 ? [draftsIntro, ...drafts.map(indented)] : []),
   ]
 }

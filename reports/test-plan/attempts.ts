@@ -16,6 +16,8 @@ export interface CaseAttempt extends ScenarioAttempt {
   /** the case, or one that it continues, has been edited since */
   outdated: boolean
   result: PlanResult
+  /** set if an expected failure covers it: what it adds to the verdict instead of its result */
+  countsAs: ScenarioReport['countsAs']
   /** why it did not pass, one line each */
   reasons: string[]
   steps: StepResults[]
@@ -41,11 +43,13 @@ export function attemptsIn(run: ReportedRun, current: TestPlanEvent): CaseAttemp
     return chain.map(({ planned, steps }, index) => {
       const from = index === 0 ? scenario.from : (steps[0]?.from ?? scenario.to)
       const next = chain[index + 1]?.steps[0]?.from
+      const outdated = versionOf(planned.id, cases) !== versionOf(planned.id, current.cases)
       return {
         run,
         scenario,
         planned,
-        outdated: versionOf(planned.id, cases) !== versionOf(planned.id, current.cases),
+        outdated,
+        countsAs: countsAsOf(planned, scenario, outdated),
         ...judged({ planned, steps }, { scenario, chain, until: next ?? Infinity }),
         steps,
         chain: chain.map(link => link.planned.id),
@@ -55,6 +59,16 @@ export function attemptsIn(run: ReportedRun, current: TestPlanEvent): CaseAttemp
       }
     })
   })
+}
+
+/** An expected failure is no result for a case that has been edited since. */
+function countsAsOf(
+  { id }: PlannedCase,
+  { countsAs, uncovered }: ScenarioReport,
+  outdated: boolean,
+): CaseAttempt['countsAs'] {
+  if (countsAs === undefined || uncovered?.includes(id)) return undefined
+  return outdated ? 'inconclusive' : uncovered ? 'pass' : countsAs
 }
 
 /** A case depends on those that it continues, so their digests are part of its version. */

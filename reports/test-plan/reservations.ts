@@ -1,16 +1,17 @@
-// Why the passes of a test plan prove less than they seem to: errors of the product, dropped cases, other versions.
+// Why the passes of a test plan prove less than they seem to: earlier attempts, dropped cases, other versions.
 import { stepsCheck } from '../../harness/history/vocabulary.ts'
 import { message, nested } from '../../harness/message.ts'
 import type { StepReport } from '../model.ts'
 import { sayFirst } from '../say.ts'
 import type { ReportedRun } from '../verdict/replaced.ts'
+import { sayUnexplained } from '../verdict/unexplained.ts'
 import type { CaseAttempt } from './attempts.ts'
 import { sayEdited } from './edits.ts'
-import { hasRun, type CaseResults } from './results.ts'
+import { hasRun, isUnexplained, type CaseResults } from './results.ts'
 import { caseName } from './words.ts'
 
 export interface PlanReservation {
-  kind: 'product error' | 'dropped case' | 'edited case' | 'other version'
+  kind: 'product error' | 'unexplained attempt' | 'dropped case' | 'edited case' | 'other version'
   /** the cases */
   about: string
   why: string
@@ -26,12 +27,21 @@ export function reservationsOf(cases: CaseResults[]): PlanReservation[] {
       const why = reasonOf(one)
       return why === undefined ? [] : { kind, about: caseName(one), why }
     })
+  const [began] = cases
+    .flatMap(({ attempts }) => attempts.filter(hasRun).map(({ run }) => run.report.startedAt))
+    .toSorted()
   return [
     ...ofEach('product error', earlierError),
+    ...ofEach('unexplained attempt', one => (earlierError(one) === undefined ? earlierUnknown(one, began) : undefined)),
     ...ofEach('dropped case', ({ dropped, notApplicable }) => (dropped ? notApplicable : undefined)),
     ...ofEach('edited case', editBeforePass),
     ...otherVersions(cases),
   ]
+}
+
+/** `Case 5.1: the product answered with an error …` */
+export function reservationLines(cases: CaseResults[]): string[] {
+  return reservationsOf(cases).map(({ about, why }) => `${about}: ${why}`)
 }
 
 /** An old history says only that a command, URL or page gave no usable answer, so an error cannot be ruled out. */
@@ -54,6 +64,15 @@ function earlierError({ attempts, decisive }: CaseResults): string | undefined {
   return error.productError
     ? message('case.product-error', 'the product answered with an error in run {run}: {seen}', values)
     : message('case.unusable-answer', 'a step got no usable answer in run {run}: {seen}', values)
+}
+
+/** A cluster that was not ready before testing `began` has shown nothing. An edit has a reservation of its own. */
+function earlierUnknown({ attempts, decisive }: CaseResults, began: string | undefined): string | undefined {
+  const { unexplained } =
+    attempts
+      .filter(({ run, outdated }) => !outdated && began !== undefined && run.report.startedAt >= began)
+      .findLast(one => one !== decisive && isUnexplained(one))?.scenario ?? {}
+  return unexplained && sayUnexplained(unexplained)
 }
 
 function stepsIn({ scenario, from, to }: CaseAttempt): StepReport[] {

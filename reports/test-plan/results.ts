@@ -3,6 +3,7 @@ import type { Outcome, PlannedCase, TestPlanEvent } from '../../harness/history/
 import { message } from '../../harness/message.ts'
 import type { Report, RowReport } from '../model.ts'
 import { canReplace, replacementOf, type Replaced, type ReportedRun, type Retest } from '../verdict/replaced.ts'
+import { changesToShow, type RemainingChange } from '../verdict/remaining-changes.ts'
 import { attemptsIn, planIn, type CaseAttempt } from './attempts.ts'
 import { sayEdited } from './edits.ts'
 import { withoutAttempt, type StepResults } from './steps.ts'
@@ -21,6 +22,8 @@ export interface PlanResults {
   cases: CaseResults[]
   /** `provenBy` has the ids of the cases that cover each */
   requirements: RowReport[]
+  /** those to show, of all its runs */
+  remainingChanges?: RemainingChange[]
 }
 
 export interface CaseResults extends Pick<
@@ -56,7 +59,13 @@ export function planResultsOf(
   const cases = revisedCases(plan, earlier, id => attempts.get(id)?.some(hasRun) ?? false).map(one =>
     caseResultsOf(one, attempts.get(one.id) ?? [], retests),
   )
-  return { title: plan.title, cases, requirements: requirementsOf(plan, earlier, cases) }
+  const remainingChanges = runs.flatMap(({ report }) => changesOf(report))
+  return { title: plan.title, cases, requirements: requirementsOf(plan, earlier, cases), remainingChanges }
+}
+
+/** The changes that a report lists as not undone. */
+export function changesOf({ plan, remainingChanges, ending }: RunReport): RemainingChange[] {
+  return plan?.remainingChanges ?? changesToShow(remainingChanges, ending === 'pass')
 }
 
 /** Editing a case voids its passes, but a wrong result stays until another attempt replaces it. */
@@ -74,13 +83,24 @@ export function runsCases(scenario: string, plan: PlanResults | undefined): bool
   return plan?.cases.some(({ attempts }) => attempts.some(one => one.scenario.id === scenario)) ?? false
 }
 
-/** What a case adds to the exit code. An expected failure also excuses the cases that ran in one scenario with it. */
+/** What a case adds to the exit code. */
 export function countedResult({ result, decisive }: Pick<CaseResults, 'result' | 'decisive'>): PlanResult {
-  return decisive?.scenario.countsAs ?? result
+  return decisive?.countsAs ?? result
+}
+
+/** Of a chain, it is the case whose step had no result, or else the first. */
+export function isUnexplained({ scenario, planned, chain }: CaseAttempt): boolean {
+  if (!scenario.unexplained) return false
+  const open = scenario.stages.flatMap(({ steps }) => steps).find(one => one.planStep && one.outcome === 'unknown')
+  return planned.id === (open?.planStep?.case ?? chain[0])
 }
 
 export function hasRun({ result }: CaseAttempt): boolean {
   return result !== 'not run'
+}
+
+export function isStrict({ history }: Pick<ReportedRun, 'history'>): boolean {
+  return history.outline.some(event => event.type === 'run' && event.plan?.strict === true)
 }
 
 function wentWrong({ result, scenario }: CaseAttempt): boolean {
@@ -95,14 +115,18 @@ function caseResultsOf(planned: RevisedCase, made: CaseAttempt[], retests: Retes
   const ran = made.filter(hasRun)
   // A case that a stopped run never reached was not attempted. The last such entry says why it is still open.
   const listed = made.filter(
-    one => hasRun(one) || !['interrupted', 'inconclusive'].includes(one.scenario.ending) || one === made.at(-1),
+    one =>
+      hasRun(one) ||
+      !['interrupted', 'inconclusive'].includes(one.scenario.ending) ||
+      one === made.at(-1) ||
+      isUnexplained(one),
   )
   const attempts = listed.map(attempt => ({
     ...attempt,
     replaced: replacementOf(attempt, ran, retests) ?? repetitionOf(attempt, ran, planned),
   }))
-  const rank = ({ result, scenario }: CaseAttempt): number =>
-    fromDecisive.indexOf(result === 'not run' ? result : (scenario.countsAs ?? result)) - (scenario.countsAs ? 0.5 : 0)
+  const rank = ({ result, countsAs }: CaseAttempt): number =>
+    fromDecisive.indexOf(result === 'not run' ? result : (countsAs ?? result)) - (countsAs ? 0.5 : 0)
   const [decisive] = attempts
     .filter(counts)
     .reverse()
@@ -132,19 +156,23 @@ function flakiness(
   decisive: CaseAttempt | undefined,
   ran: CaseAttempt[],
 ): Partial<Pick<CaseResults, 'flaky' | 'reasons'>> {
-  if (decisive?.result !== 'fail' || decisive.scenario.countsAs) return {}
+  if (decisive?.result !== 'fail' || decisive.countsAs) return {}
   const buildOf = ({ run: { report }, planned }: CaseAttempt): string =>
     [planned.digest, report.versions.build, ...report.productVersions.toSorted()].join()
   const passed = ran.filter(one => one.result === 'pass' && buildOf(one) === buildOf(decisive)).length
   return passed > 0 ? { flaky: true, reasons: decisive.reasons.toSpliced(1, 0, sayFlaky(passed, ran.length)) } : {}
 }
 
-/** Repeating a case replaces an attempt without a result. It replaces a failure only if the case was edited. */
+/**
+ * Repeating a case replaces an attempt without a result. It replaces a failure only if the case was edited, and with
+ * `--strict` the same goes for an answer that was neither right nor wrong.
+ */
 function repetitionOf(attempt: CaseAttempt, ran: CaseAttempt[], current: PlannedCase): Replaced | undefined {
   const by = ran.findLast(later => !later.outdated && canReplace(later, attempt.run))?.run.label
   if (by === undefined || attempt.scenario.ending === 'unhealed') return undefined
   if (attempt.outdated) return { by, reason: sayEdited(attempt.planned, current) }
-  if (['pass', 'fail'].includes(attempt.scenario.countsAs ?? attempt.result)) return undefined
+  if (['pass', 'fail'].includes(attempt.countsAs ?? attempt.result)) return undefined
+  if (attempt.scenario.unexplained?.isAnswer && ran.some(({ run }) => isStrict(run))) return undefined
   return { by, reason: message('case.repeated', 'this attempt had no result, so the case was run again') }
 }
 

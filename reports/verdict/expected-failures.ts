@@ -1,8 +1,9 @@
 // Applies `--expected-failures`. A scenario keeps its verdict, and only what it counts as for the run can change.
-import type { ExpectedFailure, History, StepEvent } from '../../harness/history/history.ts'
+import type { ExpectedFailure, History } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
 import type { Failure } from '../run-file.ts'
 import { withTitles, type TitledCheck } from './check-titles.ts'
+import { placesOf, type FailurePlace } from './failure-places.ts'
 import type { ObservedScenario } from './observed.ts'
 import type { CheckVerdict } from './recorded.ts'
 import type { ExpectedResult } from './scope.ts'
@@ -16,6 +17,8 @@ interface Judged {
   /** why more may have gone wrong than the checks show */
   doubt: string | undefined
   strict: boolean
+  /** the ids of the cases that the scenario runs, if it belongs to a test plan */
+  chain: string[]
 }
 
 export function withExpectedFailures(scenario: JudgedScenario, judged: Judged): JudgedScenario {
@@ -26,7 +29,7 @@ export function withExpectedFailures(scenario: JudgedScenario, judged: Judged): 
     ...entry,
     result: resultOf(entry, verdicts, view.outline),
   }))
-  const failures = strict ? scenario.failures : markExpected(scenario.failures, entries, view.outline)
+  const failures = strict ? scenario.failures : markExpected(scenario.failures, entries, view.outline, verdicts)
   const marked = { ...scenario, failures, scope: { ...scenario.scope, expectedFailures } }
   const failed = failures.filter(({ verdict }) => verdict === 'fail')
   if (scenario.verdict !== 'fail' || failed.length === 0 || failed.some(({ expected }) => !expected)) return marked
@@ -35,9 +38,11 @@ export function withExpectedFailures(scenario: JudgedScenario, judged: Judged): 
     return { ...marked, countsAs: 'inconclusive', causes }
   }
   const unknown = failures.filter(({ verdict }) => verdict === 'unknown')
-  return unknown.every(failure => wasCutShort(failure, judged))
-    ? { ...asNotChecked(unknown, marked), countsAs: 'pass' }
-    : { ...marked, countsAs: 'inconclusive' }
+  if (!unknown.every(failure => wasCutShort(failure, judged))) return { ...marked, countsAs: 'inconclusive' }
+  const uncovered = uncoveredIn(failed, entries, judged)
+  if (uncovered.length === 0) return { ...asNotChecked(unknown, marked), countsAs: 'pass' }
+  const causes = [...(scenario.causes ?? []), sayUncovered(uncovered)]
+  return { ...marked, countsAs: 'inconclusive', uncovered, causes }
 }
 
 /** The entries that the run has recorded for this scenario. */
@@ -45,19 +50,25 @@ export function expectedIn({ run, scenario }: Pick<ObservedScenario, 'run' | 'sc
   return run?.plan?.expectedFailures?.filter(entry => entry.scenario === scenario) ?? []
 }
 
-/** A check that failed in several numbered steps is expected only if each of them has an entry. */
-export function markExpected(failures: Failure[], entries: ExpectedFailure[], events: History): Failure[] {
+/** A check that fails several steps or cases is expected only if each of them has an entry. */
+export function markExpected(
+  failures: Failure[],
+  entries: ExpectedFailure[],
+  events: History,
+  verdicts: Pick<CheckVerdict, 'check' | 'at'>[],
+): Failure[] {
   return failures.map(failure => {
     const own = entries.filter(({ check }) => check === failure.check)
     if (failure.verdict !== 'fail' || own.length === 0) return failure
-    const reasons = placesOf(failure.check, events).map(place => own.find(entry => covers(entry, place))?.reason)
+    const verdict = verdicts.find(({ check }) => check === failure.check) ?? { ...failure, at: [] }
+    const reasons = placesOf(verdict, events).map(place => own.find(entry => covers(entry, place))?.reason)
     return reasons.includes(undefined) ? failure : { ...failure, expected: [...new Set(reasons)].join('; ') }
   })
 }
 
 function resultOf(entry: ExpectedFailure, verdicts: CheckVerdict[], events: History): ExpectedResult['result'] {
-  const { verdict } = verdicts.find(({ check }) => check === entry.check) ?? {}
-  if (verdict === 'fail' && placesOf(entry.check, events).some(one => covers(entry, one))) return 'failed'
+  const { verdict, at = [] } = verdicts.find(({ check }) => check === entry.check) ?? {}
+  if (verdict === 'fail' && placesOf({ ...entry, at }, events).some(one => covers(entry, one))) return 'failed'
   return verdict === 'pass' || (verdict === 'fail' && hasStepPassed(entry, events)) ? 'passed' : 'undecided'
 }
 
@@ -67,22 +78,26 @@ function hasStepPassed(entry: ExpectedFailure, events: History): boolean {
   return entry.step !== undefined && ends.some(({ planStep, outcome }) => covers(entry, planStep) && !outcome)
 }
 
-/** A numbered step of a test plan, or undefined for the scenario as a whole. */
-type Place = StepEvent['planStep']
-
-function placesOf(failedCheck: string, events: History): Place[] {
-  const places: Place[] = []
-  let current: Place
-  for (const { planStep, phase, check, outcome } of events.filter(event => event.type === 'step')) {
-    if (planStep) current = phase === 'begin' ? planStep : undefined
-    if (check === failedCheck && outcome === 'fail') places.push(current)
-  }
-  return places.length > 0 ? places : [undefined]
+function covers(entry: ExpectedFailure, place: FailurePlace = {}): boolean {
+  return (place.case ?? entry.case) === entry.case && (entry.step ?? place.number) === place.number
 }
 
-function covers(entry: ExpectedFailure, place: Place): boolean {
-  if (!place) return entry.step === undefined
-  return entry.case === place.case && (entry.step ?? place.number) === place.number
+/** The cases that lost their result when another case's failure ended the chain, and that no entry names. */
+function uncoveredIn(failed: Failure[], entries: ExpectedFailure[], { view, verdicts, chain }: Judged): string[] {
+  if (view.end?.error === undefined) return []
+  const checks = failed.map(({ check }) => check)
+  const places = verdicts.filter(({ check }) => checks.includes(check)).flatMap(one => placesOf(one, view.outline))
+  const isListed = (id: string): boolean =>
+    entries.some(entry => checks.includes(entry.check) && covers(entry, { case: id }))
+  return chain.filter(id => !places.some(place => place.case === id) && !isListed(id))
+}
+
+export function sayUncovered(ids: string[]): string {
+  return message(
+    'reason.uncovered-cases',
+    'an expected failure ended the scenario early, and no entry names {number, plural, one {case} other {cases}} {ids}',
+    { number: ids.length, ids: ids.join(', ') },
+  )
 }
 
 /** Their evidence is collected however early a scenario ends. */

@@ -17,9 +17,9 @@ export function withLabels(word: string, { countsAs, flaky }: Pick<ScenarioEnd, 
   return labels.length > 0 ? `${word} (${labels.join(', ')})` : word
 }
 
-/** The other cases of a chain are excused too, but they have not failed. */
+/** Other cases of a chain may be listed too, but they have not failed. */
 export function labelsOf({ result, decisive, flaky }: CaseResults): Pick<ScenarioEnd, 'countsAs' | 'flaky'> {
-  return result === 'fail' ? { countsAs: decisive?.scenario.countsAs, flaky } : {}
+  return result === 'fail' ? { countsAs: decisive?.countsAs, flaky } : {}
 }
 
 const expectedWords: Record<ExpectedResult['result'], string> = {

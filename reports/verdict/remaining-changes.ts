@@ -12,6 +12,8 @@ export interface RemainingChange {
   why: keyof typeof whyItRemains
   /** how to undo it by hand, if the step has an `undo` */
   undo?: string
+  /** its scenario failed or ended early, so the step that would reverse it may not have run */
+  notPassed?: true
 }
 
 export const remainingTitle = message('case.remaining-changes', 'Changes that were not undone')
@@ -31,6 +33,7 @@ export const whyItRemains = {
 export function remainingChangesIn(outline: Outline): RemainingChange[] {
   const steps = outline.filter(event => event.type === 'step')
   const undone = new Set(steps.flatMap(({ undoes }) => undoes ?? []))
+  const passed = passedIn(outline)
   return steps.flatMap(({ step, phase, change }, index) => {
     if (phase !== 'begin' || !change || undone.has(change.lease ?? '')) return []
     const { what, node, undo, byPerson } = change
@@ -39,20 +42,34 @@ export function remainingChangesIn(outline: Outline): RemainingChange[] {
     const around = steps.findLast((one, at) => at < index && one.planStep)
     const withUndo = end?.change?.uncertain ? 'uncertain' : 'not-undone'
     const withoutUndo = end?.outcome === 'pass' ? 'no-undo' : 'unfinished'
+    const scenario = step.replace(/#\d+$/, '')
     return {
-      scenario: step.replace(/#\d+$/, ''),
+      scenario,
       ...(around?.phase === 'begin' && { planStep: around.planStep }),
       what,
       ...(node !== undefined && { node }),
       why: byPerson ? 'task' : undo === undefined ? withoutUndo : withUndo,
       ...(undo !== undefined && { undo }),
+      ...(!passed.has(scenario) && { notPassed: true as const }),
     }
   })
 }
 
-/** After a pass, only those that the plan meant to undo: a later step has probably reversed the others. */
+/** The scenarios that ran all their steps and failed no check. */
+function passedIn(outline: Outline): Set<string | undefined> {
+  const ended = outline.flatMap(one =>
+    one.type === 'scenario' && one.phase === 'end' && one.error === undefined ? one.scenario : [],
+  )
+  const failed = outline.flatMap(one => (one.type === 'verdict' && one.verdict === 'fail' ? one.scenario : []))
+  return new Set(ended).difference(new Set(failed))
+}
+
+/**
+ * If the run and the attempt both passed, only those that the plan meant to undo: a later step has probably reversed
+ * the others. A run can pass in spite of an attempt, by an expected failure or after `--resume`.
+ */
 export function changesToShow(changes: RemainingChange[] | undefined, passed: boolean): RemainingChange[] {
-  return (changes ?? []).filter(({ undo }) => !passed || undo !== undefined)
+  return (changes ?? []).filter(({ undo, notPassed }) => !passed || notPassed || undo !== undefined)
 }
 
 /** `5.1 step 2` */

@@ -6,6 +6,7 @@ import type { RunPart } from './conclusion.ts'
 import { countedEnding, type Failure } from '../run-file.ts'
 import { madeInAll } from './figures.ts'
 import { hasBegun, isLeft } from './left.ts'
+import { sayUnexplained } from './unexplained.ts'
 import type { JudgedScenario } from './verdict.ts'
 import type { HistoryReader } from '../../harness/history/reader.ts'
 import { clusterKindOf, productVersionsIn } from '../cluster-kind.ts'
@@ -53,7 +54,13 @@ export function resumedParts<P extends SuitePart>(parts: P[], next?: Conditions)
       ...changesSince(conditions, all, scenario),
     })),
   )
-  const chosen = [...Map.groupBy(attempts, ({ scenario }) => scenario.id).values()].flatMap(each => counted(each) ?? [])
+  // A cluster that was not ready before the first test has shown nothing.
+  const first = attempts.findIndex(({ scenario }) => hasBegun(scenario))
+  const unexplained = first < 0 ? [] : attempts.slice(first).filter(({ scenario }) => scenario.unexplained)
+  const strict = parts.some(({ run }) => run.strict)
+  const chosen = [...Map.groupBy(attempts, ({ scenario }) => scenario.id).values()].flatMap(
+    each => counted(each, { unexplained: unexplained.filter(one => each.includes(one)), strict }) ?? [],
+  )
   const keeping = (isKept: (other: JudgedScenario) => boolean): P[] =>
     parts.map(part => {
       const own = chosen.filter(({ path }) => path === part.path).map(({ scenario }) => scenario)
@@ -122,7 +129,10 @@ function changesSince(
   }
 }
 
-function counted(all: Attempt[]): CountedAttempt | undefined {
+function counted(
+  all: Attempt[],
+  { unexplained, strict }: { unexplained: Attempt[]; strict: boolean },
+): CountedAttempt | undefined {
   const current = all.filter(({ changes }) => changes.length === 0)
   const begun = all.filter(({ scenario }) => hasBegun(scenario))
   // A closing scenario, such as the hand-back, has to succeed in the last part.
@@ -135,20 +145,24 @@ function counted(all: Attempt[]): CountedAttempt | undefined {
   // A pass hides no expected failure either.
   const excused =
     last?.scenario.verdict === 'pass' ? finished.findLast(one => one.scenario.countsAs === 'pass') : undefined
-  const chosen = wrong.at(-1) ?? excused ?? last
+  const unforgiven = unexplained.findLast(one => strict && one.scenario.unexplained?.isAnswer && current.includes(one))
+  const chosen = wrong.at(-1) ?? unforgiven ?? excused ?? last
   if (!chosen) return undefined
   const hasPassed = all.some(({ scenario, mayBeFixed }) => scenario.verdict === 'pass' && !mayBeFixed)
   const isFlaky = hasPassed && (chosen.scenario.countsAs === 'pass' || wrong.some(({ mayBeFixed }) => !mayBeFixed))
   const ended = wrong.length > 0 ? asFailed(chosen, begun) : unlessOutdated(chosen)
   const scenario = isFlaky ? asFlaky(ended, begun) : ended
   const caveats = fixed.map(({ changes }) => `“${scenario.title}” failed before ${changes.join(' and ')} changed`)
+  const earlier = unexplained.findLast(one => one !== chosen)?.scenario.unexplained
+  const reservations = earlier ? [`“${scenario.title}”: ${sayUnexplained(earlier)}`] : []
   return {
     path: chosen.path,
     scenario: {
       ...scenario,
       unfinished: finished.length === 0 || undefined,
+      unexplained: scenario.unexplained ?? earlier,
       attempts: begun.map(({ path, scenario }) => ({ folder: path, verdict: scenario.verdict })),
-      scope: { ...scenario.scope, caveats: [...scenario.scope.caveats, ...new Set(caveats)] },
+      scope: { ...scenario.scope, caveats: [...reservations, ...scenario.scope.caveats, ...new Set(caveats)] },
     },
   }
 }

@@ -16,6 +16,7 @@ import { recordedVerdicts, worstOfEach, type CheckVerdict } from './recorded.ts'
 import { checkedIn, checksFor, scopeOf, tolerancesOfChecks, type Scope } from './scope.ts'
 import { remainingChangesIn, type RemainingChange } from './remaining-changes.ts'
 import { expectedIn, withExpectedFailures } from './expected-failures.ts'
+import { unexplainedIn } from './unexplained.ts'
 
 export interface RunVerdict extends Overall, Figures {
   scenarios: JudgedScenario[]
@@ -81,9 +82,15 @@ export function verdictOf(
   const killed = record.unfinished === true && isKilledPlan(history.outline)
   const hadFinished = (part: Part): boolean => killed && part.view?.end !== undefined && missingFrom(part).length === 0
   const isStrict = strict === true || plan?.strict === true
-  const scenarios = parts.map(part =>
-    judged(part, { glossary, damage: hadFinished(part) ? [] : damage, without, strict: isStrict }),
-  )
+  const cases = history.outline.find(event => event.type === 'test-plan')?.cases ?? []
+  // The first scenario that cannot start stops all later ones.
+  const stopped = parts.filter(({ ended }) => ended?.ending === 'unfit').slice(1)
+  const scenarios = parts.map(part => {
+    const chain = cases.flatMap(({ id, chosen, scenario }) => (chosen && scenario === part.head.id ? id : []))
+    const one = judged(part, { glossary, damage: hadFinished(part) ? [] : damage, without, strict: isStrict, chain })
+    const unexplained = stopped.includes(part) ? undefined : unexplainedIn(one, part.view)
+    return unexplained ? { ...one, unexplained } : one
+  })
   const allChecks = Object.values(glossary.systems).flatMap(({ checks }) => checks)
   const remainingChanges = remainingChangesIn(history.outline)
   const frameless = views.some(({ begin }) => begin === undefined)
@@ -161,9 +168,18 @@ function missingFrom({ head, view, verdicts, ended }: Part): string[] {
   return missingVerdicts(view, verdicts)
 }
 
+interface Setting {
+  glossary: Glossary
+  damage: string[]
+  without: string[]
+  strict: boolean
+  /** the ids of the cases that the scenario runs */
+  chain: string[]
+}
+
 function judged(
   { head: { id, title, covers, onlyWith }, view, verdicts: all, ended, blind }: Part,
-  { glossary, damage, without, strict }: { glossary: Glossary; damage: string[]; without: string[]; strict: boolean },
+  { glossary, damage, without, strict, chain }: Setting,
 ): JudgedScenario {
   const verdicts = view ? checkedIn(view, all) : all
   const endedEarly = view?.end?.error
@@ -201,5 +217,6 @@ function judged(
     checks: checksFor(view, glossary),
     doubt: damage[0] ?? blind,
     strict,
+    chain,
   })
 }

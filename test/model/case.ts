@@ -6,8 +6,6 @@ export interface Case {
   seed: number
   /** Each is the id of a generic scenario, `plans/NAME` for a test plan in that folder, or a plan's path. */
   scenarios: string[]
-  /** the ids for `--case` */
-  cases?: string[]
   topology: Topology
   /** One VIP, or an endpoint on each node. Writes find the primary in either case. */
   endpoints: 'shared' | 'per-node'

@@ -2,12 +2,44 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { markExpected } from '../../reports/verdict/expected-failures.ts'
+import { planWith } from '../app/catalogue/test-plan/plans.ts'
 import { plainCase } from './case.ts'
+import { runPlan } from './plan-runs.ts'
 import { simulate } from './simulate.ts'
 
 const failingStep = plainCase('plans/failing/step', {
   limits: { recoveryWatch: 20_000 },
-  expectedFailures: '- { case: 2, step: 2, check: scenario-steps, reason: OPS-9 }',
+  expectedFailures: entries('case: 1', 'case: 2, step: 2', 'case: 3'),
+})
+
+function entries(...places: string[]): string {
+  return places.map(place => `- { ${place}, check: scenario-steps, reason: OPS-9 }\n`).join('')
+}
+
+test('an entry does not cover the other cases of its chain, which have no result', async () => {
+  const file = join(import.meta.dirname, 'plans/failing/step.yaml')
+  const outcome = await runPlan(file, [{ expectedFailures: entries('case: 2, step: 2') }])
+  expect(outcome).toMatchObject({ exitCode: 4, results: { 1: 'inconclusive', 2: 'fail', 3: 'not run' } })
+  expect(outcome.console).toContain('no entry names cases 1, 3')
+  expect(outcome.console).toMatch(/✗ .*never says \(expected\)/)
+})
+
+test.for<[string[], number]>([
+  [['1'], 1],
+  [['2'], 0],
+])('a split brain in the second case of a chain, with entries for %j, exits %i', async ([ids, exitCode]) => {
+  const plan = planWith(
+    'id: 1, title: Healthy, steps: [{ wait: healthy }]',
+    'id: 2, title: Isolated, continues: true, steps: [{ fault: isolate, on: primary, for: 60s }]',
+  )
+  const check = ['no-split-brain', 'no-automatic-failback', 'gives-up-before-takeover']
+  const run = await simulate(
+    plainCase(plan, {
+      defect: { kind: 'second-primary', phase: 'degraded', afterMs: 15_000, lengthMs: 8000 },
+      expectedFailures: JSON.stringify(ids.map(id => ({ case: id, check, reason: 'OPS-9' }))),
+    }),
+  )
+  expect(run.exitCode).toBe(exitCode)
 })
 
 test('an expected step ends its chain, what is left is named, and no other step is excused', async () => {
@@ -16,11 +48,15 @@ test('an expected step ends its chain, what is left is named, and no other step 
   expect(notChecked).toContain('no-data-loss')
   expect(scope.notChecked).toContainEqual(expect.objectContaining({ assertion: 'The remaining steps' }))
   const failures = [{ check: 'scenario-steps', verdict: 'fail' as const, why: '' }]
-  const others = scope.expectedFailures!.flatMap(entry => [
-    { ...entry, step: 1 },
-    { ...entry, case: '1', step: undefined },
-  ])
-  expect(markExpected(failures, others, events)).toEqual(failures)
+  const others = scope.expectedFailures!.map(entry => (entry.step ? { ...entry, step: 1 } : entry))
+  expect(
+    markExpected(
+      failures,
+      others,
+      events,
+      events.filter(event => event.type === 'verdict'),
+    ),
+  ).toEqual(failures)
 })
 
 test('a listed step that passes is reported as such, although the next one fails', async () => {

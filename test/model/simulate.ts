@@ -31,13 +31,18 @@ export interface Simulated extends Ended {
   virtualMs: number
 }
 
+interface Options extends Partial<Pick<Run, 'scenarios' | 'lineage'>> {
+  /** gets a copy of the run's folder */
+  keepIn?: string
+}
+
 const longestRunMs = 12 * 3_600_000
 
 /**
  * The same case gives the same history. It replaces the timers of the process, so await one run before the next.
- * Rejects if Haywire does something that the model does not know. `keepIn` gets a copy of the run's folder.
+ * Rejects if Haywire does something that the model does not know.
  */
-export async function simulate(given: Case, { keepIn }: { keepIn?: string } = {}): Promise<Simulated> {
+export async function simulate(given: Case, { keepIn, lineage, ...chosen }: Options = {}): Promise<Simulated> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-simulation-'))
   const world = new World(given)
   using _host = modelHost(world, given.seed)
@@ -45,11 +50,12 @@ export async function simulate(given: Case, { keepIn }: { keepIn?: string } = {}
   const runDir = join(folder.path, `seed-${given.seed}`)
   mkdirSync(runDir)
   const target = targetOf(given)
-  const scenarios = (await Promise.all(given.scenarios.map(name => scenariosCalled(name, target, given.cases)))).flat()
+  const scenarios =
+    chosen.scenarios ?? (await Promise.all(given.scenarios.map(name => scenariosCalled(name, target)))).flat()
   const file = join(folder.path, 'expected-failures.yaml')
   if (given.expectedFailures) writeFileSync(file, given.expectedFailures)
   const expectedFailures = given.expectedFailures ? await readExpectedFailures(file, target, scenarios) : undefined
-  const ended = await runInside(world, { given, target, scenarios, runDir, expectedFailures }).finally(() => {
+  const ended = await runInside(world, { given, target, scenarios, runDir, expectedFailures, lineage }).finally(() => {
     if (keepIn !== undefined) cpSync(runDir, keepIn, { recursive: true })
   })
   const events = readHistory(join(runDir, 'history.jsonl'))
@@ -71,9 +77,9 @@ export async function simulate(given: Case, { keepIn }: { keepIn?: string } = {}
   }
 }
 
-async function scenariosCalled(name: string, target: Target, cases?: string[]): Promise<CatalogueEntry[]> {
+async function scenariosCalled(name: string, target: Target): Promise<CatalogueEntry[]> {
   const path = name.startsWith('plans/') ? join(import.meta.dirname, `${name}.yaml`) : name
-  return isPlanFile(path) ? loadTestPlan(path, target, cases) : loadNamed([name], target.system)
+  return isPlanFile(path) ? loadTestPlan(path, target) : loadNamed([name], target.system)
 }
 
 async function runInside(world: World, run: Run): Promise<Ended> {

@@ -14,6 +14,7 @@ import type { PlannedCases } from './in-run.ts'
 import { PlanMistake, spelt, unknownName } from './mistake.ts'
 import { readTestPlan } from './read.ts'
 import type { Case, Step, TestPlan } from './schema.ts'
+import { withMakers } from './shared-data.ts'
 import { titleOf } from './titles.ts'
 import { warningFor } from './since.ts'
 
@@ -42,7 +43,13 @@ export async function loadTestPlan(path: string, target: Target, asked: string[]
     ...(plan.requirements && { requirements: plan.requirements }),
     cases: plan.cases.map(testCase => listed(testCase, plan, compiled.get(testCase))),
   }
-  const chosen = asked.length > 0 ? asked.flatMap(typed => casesCalled(typed, plan)) : undefined
+  const chosen =
+    asked.length > 0
+      ? withMakers(
+          plan,
+          asked.flatMap(typed => casesCalled(typed, plan)),
+        )
+      : undefined
   return Promise.all(
     chainsOf(plan, chosen).map(async chain => ({
       ...((!chosen && compiled.get(chain[0])) || (await compile(planFile, chain, target))),

@@ -154,7 +154,7 @@ export async function runRepeatedly(
       defects,
       without: asked.without,
       expectedFailures: asked.expectedFailures,
-      seed: options.seed ?? randomInt(2 ** 31),
+      seed: options.seed ?? asked.plan?.seedFor(part.scenarios) ?? randomInt(2 ** 31),
       ...(options.build === undefined ? {} : { build: options.build }),
       runDir,
       again:

@@ -1,10 +1,13 @@
 // `haywire run PLAN --resume`: which cases are run, the result of the whole plan, and the command that continues it.
+import { randomInt } from 'node:crypto'
 import type { TestPlanEvent } from '../../../harness/history/history.ts'
 import { oneLine } from '../../../reports/redact.ts'
 import type { PlanRun } from '../../../reports/test-plan/earlier-runs.ts'
 import { targetEdits } from '../../../reports/test-plan/edits.ts'
 import type { CatalogueEntry } from '../../catalogue/catalogue.ts'
-import { testPlanOf } from '../../catalogue/test-plan/in-run.ts'
+import { chainsOf } from '../../catalogue/test-plan/chains.ts'
+import { testPlanOf, type PlannedCases } from '../../catalogue/test-plan/in-run.ts'
+import { makesData, withMakers } from '../../catalogue/test-plan/shared-data.ts'
 import { exitCodes, type ExitCode } from '../../exit.ts'
 import type { Lineage } from '../../run/begin.ts'
 import { standingOf, type PlanStanding } from '../../run/plan-standing.ts'
@@ -24,21 +27,25 @@ export class ResumablePlan implements Lineage {
   tookMs = new Map<string, number>()
   readonly #asked: Asked
   readonly #plan: TestPlanEvent
+  readonly #file: PlannedCases['plan']
+  /** the latest seed, which gives `$HAYWIRE_UNIQUE`, and the cases that have begun with it */
+  #latest: { seed: number; cases: string[] } | undefined
 
   /** Undefined if no test plan is run. Throws ExitError 2 if the run to resume does not fit. */
   static of(asked: Asked): ResumablePlan | undefined {
     const planned = testPlanOf(asked.all)
-    return planned && new ResumablePlan(asked, { ...planned.event, t: 0 })
+    return planned && new ResumablePlan(asked, planned)
   }
 
-  private constructor(asked: Asked, plan: TestPlanEvent) {
+  private constructor(asked: Asked, { event, plan }: PlannedCases) {
     const { usual, defects, without } = asked
     const { resume, variant, strict = false } = asked.options
     this.#asked = asked
-    this.#plan = plan
+    this.#plan = { ...event, t: 0 }
+    this.#file = plan
     this.cluster = clusterIdentity(usual, { variant, defects })
     this.targetDigests = targetDigestsOf(usual)
-    const next = { title: plan.title, cluster: this.cluster, without, strict }
+    const next = { title: event.title, cluster: this.cluster, without, strict }
     this.earlier = resume === undefined ? [] : resumedRuns(resume, next)
   }
 
@@ -52,7 +59,9 @@ export class ResumablePlan implements Lineage {
     this.tookMs = standing.tookMs
     // A case that is always inconclusive must not use up every budget.
     const open = options.budget && standing.unfinished.length > 0 ? standing.unfinished : standing.left
-    const wanted = options.case ? this.#chosen : open
+    const { seed } = last.run
+    if ((options.seed ?? seed) === seed) this.#latest = { seed, cases: standing.ranWith(seed) }
+    const wanted = options.case ? this.#chosen : this.#withMakers(open)
     const scenarios = all.filter(({ testPlan }) => testPlan?.cases.some(id => wanted.includes(id)) ?? wanted.length > 0)
     const cases = testPlanOf(scenarios)?.cases.join(', ')
     say(
@@ -63,6 +72,14 @@ export class ResumablePlan implements Lineage {
     for (const note of targetEdits([...digests, this.targetDigests]))
       say(`note: ${note}. Run without --resume to start anew.`)
     return scenarios
+  }
+
+  /** The plan keeps its seed as one run would, unless a case would create the same test data a second time. */
+  seedFor(scenarios: CatalogueEntry[]): number {
+    const cases = testPlanOf(scenarios)?.cases ?? []
+    if (!this.#latest || this.#repeatsData(cases)) this.#latest = { seed: randomInt(2 ** 31), cases: [] }
+    this.#latest.cases.push(...cases)
+    return this.#latest.seed
   }
 
   /** Prints what the earlier runs add, and how to go on. Returns the exit code that they add to this run's own. */
@@ -92,12 +109,29 @@ export class ResumablePlan implements Lineage {
     return { cases, left, ...(canResume && { resume: this.#resumeCommand(runDir, undefined) }) }
   }
 
+  #withMakers(open: string[]): string[] {
+    const cases = withMakers(this.#file, open, this.#latest?.cases)
+    return this.#repeatsData(cases) ? withMakers(this.#file, open) : cases
+  }
+
+  #repeatsData(chosen: string[]): boolean {
+    const cases = chainsOf(this.#file, chosen).flatMap(chain => chain.map(({ id }) => id))
+    return makesData(
+      this.#file,
+      cases.filter(id => this.#latest?.cases.includes(id)),
+    )
+  }
+
   get #chosen(): string[] {
     return this.#plan.cases.flatMap(({ id, chosen }) => (chosen ? id : []))
   }
 
   #standing(runDir?: string): PlanStanding {
-    return standingOf(this.earlier.map(({ folder }) => folder).concat(runDir ?? []), this.#plan)
+    return standingOf(
+      this.earlier.map(({ folder }) => folder).concat(runDir ?? []),
+      this.#plan,
+      this.#asked.expectedFailures ?? [],
+    )
   }
 
   /** Without `cases`, it runs all that have no result, even those that the user left out. */

@@ -2,6 +2,7 @@
 import type { CatalogueEntry } from '../../catalogue/catalogue.ts'
 import { lacksConsent } from '../../catalogue/consent.ts'
 import { isPlanFile, testPlanOf, withTestPlan } from '../../catalogue/test-plan/in-run.ts'
+import { withMakers } from '../../catalogue/test-plan/shared-data.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { hideSecretsOf } from '../../targets/console-secrets.ts'
 import { openTarget, type OpenTarget } from '../../targets/open-target.ts'
@@ -49,8 +50,11 @@ export async function casesAskedFor(
     if (asked.length > 0 && scenario.testPlan?.cases[1] !== undefined)
       process.stderr.write(`the cases ${casesOf(scenario)} continue each other, so they run together\n`)
   }
+  const planned = testPlanOf(scenarios)
+  if (planned && asked.length > 0 && planned.cases.some(id => withMakers(planned.plan, [id]).length > 1))
+    process.stderr.write(`the cases ${planned.cases.join(', ')} run together, because one checks another's test data\n`)
   // A dry run shows each warning at its step.
-  for (const { id, chosen, steps } of plan ? [] : (testPlanOf(scenarios)?.event.cases ?? []))
+  for (const { id, chosen, steps } of plan ? [] : (planned?.event.cases ?? []))
     for (const { number, warning } of steps)
       if (chosen && warning) process.stderr.write(`warning: case ${id}, step ${number}: ${warning}\n`)
   return { usual, scenarios }

@@ -3,7 +3,7 @@ import type { MissedLimit, ScenarioView, Verdict } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { HistoryEvent } from '../../history/history.ts'
 import { message, nested } from '../../message.ts'
-import { isRecord, memoized, readingsOf } from '../analysis/evidence.ts'
+import { evidenceOf, isRecord, memoized, readingsOf } from '../analysis/evidence.ts'
 import { finding, type Finding } from '../analysis/findings.ts'
 import { atTime, limitOf, fromTo, type AppliedLimit } from '../analysis/format.ts'
 import { hostPeriodMs, stallsOf } from '../analysis/stalls.ts'
@@ -137,6 +137,8 @@ export const aroundMs = 5000
 export function hostOverloadIn(view: ScenarioView, verdicts: readonly Verdict[]): string | undefined {
   const unknowns = verdicts.filter(({ verdict }) => verdict === 'unknown')
   if (unknowns.length === 0 || verdicts.some(({ verdict }) => verdict === 'fail')) return undefined
+  // A slow host does not change what a node prints.
+  if (evidenceOf(view).steps.some(({ unclear }) => unclear)) return undefined
   const earlyEnd = view.end?.error === undefined ? [] : [view.end.t]
   const reasons = unknowns.map(({ at, undecided }) => {
     // An unknown that names no time, such as a missing limit, would come again on an idle host.

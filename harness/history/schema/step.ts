@@ -73,6 +73,10 @@ export const stepEvent = z
     repair: z.literal(true).optional().describe('It tells of services that a boot has lost, after the verdict.'),
     undoes: z.string().optional().describe('The lease of the change that was undone.'),
     unseen: z.boolean().optional().describe('The last poll got no usable answer.'),
+    unclear: z
+      .literal(true)
+      .optional()
+      .describe('With the outcome unknown: the last poll got a complete answer that was neither right nor wrong.'),
     productError: z
       .boolean()
       .optional()

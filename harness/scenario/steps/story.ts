@@ -235,6 +235,7 @@ export class Story {
         observed,
         ...(seenLast === undefined ? {} : { seenLast }),
         ...(outcome === 'unknown' && { productError }),
+        ...(outcome === 'unknown' && wait?.blind?.name === 'UnclearAnswer' && { unclear: true }),
         ...(wait?.unseen ? { unseen: true } : {}),
         evidence,
       })

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs'
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { testPlanOf, withTestPlan } from '../../../app/catalogue/test-plan/in-run.ts'
 import { Timing } from '../../../app/catalogue/timing.ts'
-import { beginRun } from '../../../app/run/begin.ts'
+import { beginRun, type Lineage } from '../../../app/run/begin.ts'
 import { endRun } from '../../../app/run/end.ts'
 import { healingOf } from '../../../app/run/healing.ts'
 import { stillOpen, withRunProblems } from '../../../app/run/run-problems.ts'
@@ -32,6 +32,8 @@ export interface Run {
   scenarios: CatalogueEntry[]
   runDir: string
   expectedFailures: ExpectedFailure[] | undefined
+  /** set if it can be resumed */
+  lineage?: Lineage | undefined
 }
 
 export interface Ended extends RunVerdict {
@@ -67,7 +69,7 @@ export async function runOn(world: World, run: Run): Promise<Ended> {
 function begin(world: World, { given: { seed, strict, interruptAtMs }, scenarios, runDir, ...run }: Run): Session {
   const target = withTestPlan(run.target, scenarios)
   const { context, history } = beginRun(
-    { ...startClock(), startUtc: new Date(Date.now()).toISOString() },
+    { ...startClock(), startUtc: new Date(Date.now() + (run.lineage?.earlier.length ?? 0) * 86_400_000).toISOString() },
     { runDir, target, seed, scenarios: [], without: [], until: [], defects: [] },
     {
       scenarios: scenarios.map(headOf),
@@ -76,6 +78,7 @@ function begin(world: World, { given: { seed, strict, interruptAtMs }, scenarios
       ...(strict && { strict }),
       expectedFailures: run.expectedFailures,
     },
+    run.lineage,
   )
   mkdirSync(context.evidenceDir)
   const planned = testPlanOf(scenarios)

@@ -56,7 +56,23 @@ test.for<[string, LiteralCase[][], string[]]>([
   ['failed, then passed', [[a, { ...b, splitBrain: true }], resumed], ['refused', 'failed case', 'flaky']],
   ['failed, then removed', [[a, { ...b, steps: ['fail'] }], [a]], ['refused', 'failed case', 'dropped case']],
   ['failed, then edited', [[a, { ...b, steps: ['fail'], digest: 'old' }], resumed], [reserved, 'tested again']],
-  ['timed out, then passed', [[a, { ...b, steps: ['timeout'] }], resumed], ['accepted', 'tested again']],
+  ['timed out, then passed', [[a, { ...b, steps: ['timeout'] }], resumed], [reserved, 'unexplained attempt']],
+  [
+    'timed out on an overloaded host',
+    [[a, { ...b, steps: ['timeout'], spoiled: 'busy' }], resumed],
+    ['accepted', 'tested again'],
+  ],
+  [
+    'interrupted after a timeout',
+    [[a, { ...b, steps: ['timeout'], ending: 'interrupted' }], resumed],
+    [reserved, 'unexplained attempt'],
+  ],
+  [
+    'unable to start after another, then passed',
+    [[a, { ...b, ending: 'unfit' }], resumed],
+    [reserved, 'unexplained attempt'],
+  ],
+  ['unable to start before any test, then passed', [[{ ...a, ending: 'unfit' }], [a]], ['accepted']],
   ['answered with an error, then passed', [[a, { ...b, steps: ['error'] }], resumed], [reserved, 'product error']],
   [
     'interrupted at an error',
@@ -120,7 +136,7 @@ test.for<[string, LiteralCase[][], string[]]>([
   [
     'repeated without a check that it had',
     [[{ ...a, steps: ['timeout'] }], [{ ...a, ...lacking('one-active-at-a-time', true) }]],
-    [reserved, 'not checked', 'tested again'],
+    [reserved, 'unexplained attempt', 'not checked'],
   ],
 ])('the decision if a case is %s', async ([, runs, expected]) => {
   expect(await decided(runs.map((cases, index) => recordPlanRun(cases, { day: index + 1 })))).toEqual(expected)

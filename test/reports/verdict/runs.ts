@@ -61,7 +61,7 @@ export function recordRun(happened: Happened = {}, folder = join(temporaryFolder
   writeFileSync(join(folder, evidencePath), 'primary-node is active')
   writeFileSync(historyPath, [...events, ...judged, ...more].map(historyLine).join(''))
   const ended: ScenarioResult = scenarioResultOf({ scenario, verdicts, unhealed, interrupted, destroying: [], spoiled })
-  const failures = markExpected(ended.failures, expectedFailures ?? [], events)
+  const failures = markExpected(ended.failures, expectedFailures ?? [], events, verdicts)
   const results = withRunProblems([{ ...ended, failures }], { blind: happened.blind, open: [] })
   const clock = startClock()
   // The run is 21 s old when it ends.

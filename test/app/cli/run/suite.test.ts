@@ -11,12 +11,14 @@ import { mergeRuns } from '../../../../app/run/merge.ts'
 import { writeConclusion, type ConcludedRun } from '../../../../app/run/reruns.ts'
 import { portableDigestsOf } from '../../../../app/run/resumed-runs.ts'
 import { openContent, type OpenTarget } from '../../../../app/targets/open-target.ts'
+import type { HistoryEvent } from '../../../../harness/history/history.ts'
 import { acceptanceDecisionOf } from '../../../../reports/acceptance/decision.ts'
 import { filesIn } from '../../../../reports/acceptance/evidence-list.ts'
 import { readRuns, testedIn } from '../../../../reports/acceptance/runs.ts'
 import { filesBeforeResume } from '../../../../reports/before-resume.ts'
 import { writeConcludedReports } from '../../../../reports/index.ts'
 import { readRun } from '../../../../reports/run-file.ts'
+import { endText } from '../../../../reports/terminal/end-text.ts'
 import { openConcluded } from '../../../../reports/verdict/open-run.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 import { ran } from '../../../reports/verdict/commands.ts'
@@ -145,6 +147,46 @@ test.for<[string, Command[], number, string[], string[]]>([
   await writeConcludedReports(folder, glossary())
   expect(/<(failure|error) /.test(readFileSync(join(folder, 'junit.xml'), 'utf8'))).toBe(exitCode !== 0)
   expect((await ran(judgeCommand(), folder)).code === 0).toBe(exitCode === 0)
+})
+
+const unclear: HistoryEvent = {
+  t: 19_000,
+  type: 'step',
+  step: 'ssm/a#9',
+  phase: 'end',
+  title: 'show sync',
+  outcome: 'unknown',
+  unseen: true,
+  unclear: true,
+  seenLast: 'Active (degraded)',
+}
+
+test.for<[string, Command, boolean]>([
+  ['Ctrl-C', { interrupted: true }, false],
+  ['a kill', { killed: true }, false],
+  ['an overloaded host', { found: null, spoiled: 'busy' }, false],
+  ['data that could not be read back', { found: null }, true],
+  ['an unclear answer before Ctrl-C', { interrupted: true, more: [unclear] }, true],
+])('whether a pass after %s has a reservation', async ([, first, isReserved]) => {
+  const folder = await after([first, {}, {}])
+  const runs = readRuns(new Map([['run', folder]]), glossary())
+  await writeConcludedReports(folder, glossary())
+  const { run } = openConcluded(folder, glossary())
+  const texts = [
+    endText(folder, run),
+    ...['junit.xml', 'summary.md'].map(name => readFileSync(join(folder, name), 'utf8')),
+  ]
+  expect([
+    acceptanceDecisionOf(testedIn(runs), runs, []).findings.some(({ kind }) => kind === 'unexplained attempt'),
+    ...texts.map(text => text.includes('the cluster may be the cause')),
+  ]).toEqual(Array(4).fill(isReserved))
+})
+
+test('with --strict, a pass does not replace an unclear answer', async () => {
+  const strict = { strict: true, options: { strict: true } }
+  const exitAfter = async (first: Command): Promise<number> =>
+    openConcluded(await after([{ ...first, ...strict }, strict, { ...strict, selected: [b] }]), glossary()).run.exitCode
+  expect([await exitAfter({ found: null }), await exitAfter({ found: null, more: [unclear] })]).toEqual([0, 4])
 })
 
 test('one command repeats what failed, and one continues with the rest', async () => {

@@ -40,11 +40,14 @@ test('only an unknown from the time of the overload calls for a rerun', () => {
   expect(unknowns.map(rerun)).toEqual([true, false, false])
 })
 
+const unclear = { t: 15_000, type: 'step', step: 's#1', phase: 'end', title: 'show sync', unclear: true } as const
+
 test.each([
   ['a starved node', hostWith({ stalledMs: { a: 560 } }), [unknown('slow', 15_000)], true],
   ['a node that was starved at another time', hostWith({ stalledMs: { a: 560 } }), [unknown('slow', 90_000)], false],
   ['the usual waits', hostWith({ stalledMs: { a: 200 } }), [unknown('slow', 15_000)], false],
   ['a throttled node', hostWith({ stalledMs: { a: 900 } }, { events: [throttled] }), [unknown('slow', 15_000)], false],
+  ['an unclear answer', hostWith({ stalledMs: { a: 560 } }, { events: [unclear] }), [unknown('odd', 15_000)], false],
   ['a failure', hostWith({ stalledMs: { a: 560 } }), [unknown('slow', 15_000), fail('lost', 15_000)], false],
 ])('whether %s calls for a rerun', (_, view, verdicts, rerun) => {
   expect(hostOverloadIn(view, verdicts) !== undefined).toBe(rerun)
