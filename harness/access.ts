@@ -34,6 +34,8 @@ export interface CommandOptions {
   newSession?: boolean
   /** it ends a fault, so a console script must not stop at a mere progress message */
   isHeal?: boolean
+  /** a proof will show its effect, so a console script stops only where its next line could do harm */
+  hasProof?: boolean | undefined
   /** a console keeps the lines that look like log messages */
   readsLog?: boolean
   /** what the lines of a console script may print: the source's `expect` and `ignore` */

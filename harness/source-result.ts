@@ -23,6 +23,8 @@ export interface Purpose {
   isAction?: boolean | undefined
   /** it is an action that ends a fault, and its result is proven separately */
   isHeal?: boolean | undefined
+  /** it is an action whose effect a proof will show */
+  hasProof?: boolean | undefined
   /** it gives a value, and its conditions are about the whole output of which that is a part */
   isValue?: boolean | undefined
   /** it is an `isPrimary`, whose "no" needs more evidence than a missing text */
@@ -78,6 +80,10 @@ export interface Output {
   serverError?: boolean
   /** why the read does not count as a success: `exited 2`, `answered 503` */
   failure?: string
+  /** the HTTP status of a `url` */
+  status?: number
+  /** a console script stopped before its last line */
+  isCutShort?: boolean
   /** the failure is a timeout, which is missing evidence */
   timedOut?: boolean
   /** the failure is no answer to the question, such as a command that could not run, or a rejected login */

@@ -133,7 +133,7 @@ interface StageReport {
 
 export interface StepReport extends Pick<
   StepEvent,
-  'planStep' | 'attested' | 'unseen' | 'productError' | 'timing' | 'change' | 'undoes'
+  'planStep' | 'attested' | 'unseen' | 'productError' | 'timing' | 'change' | 'undoes' | 'notNeeded'
 > {
   step: string
   title: string
@@ -424,6 +424,7 @@ function stepReport(event: StepEvent, to: number | undefined): StepReport {
     timing: event.timing,
     change: event.change,
     undoes: event.undoes,
+    notNeeded: event.notNeeded,
     notChecked: event.unwatched ?? event.messages?.find(({ id }) => id === 'step.taken-out')?.text,
     evidence: evidence ?? [],
   }

@@ -21,6 +21,7 @@ import {
   noted,
   openLeases,
   stepChange,
+  undoNotNeeded,
   type Healer,
   type Journal,
   type JournalLease,
@@ -358,14 +359,13 @@ export async function healLease(
     armed: () => undefined,
   }
   const byWhom = by === 'harness' ? '' : `by ${by}: `
-  const note = (phase: FaultPhase, detail: string, tookMs?: number): void => {
+  const note = (phase: FaultPhase, detail: string, { tookMs, said }: { tookMs?: number; said?: string } = {}): void => {
     if (phase === 'healed' || phase === 'proven-healed')
       noted(() => journal.append({ type: 'lease', id, phase, by, detail }))
     if (fault.kind === stepChange && phase === 'proven-healed') {
-      const title = message('step.undone', 'Undone afterwards: {undo}', {
-        undo: kind?.undo(fault.parameters, fault.node, id) ?? '',
-      })
-      const step = { step: `undo#${id}`, stage: by === 'harness' ? 'heal' : 'judge', title, undoes: id }
+      const notNeeded = said === undoNotNeeded || undefined
+      const title = sayUndone(fault, kind?.undo(fault.parameters, fault.node, id) ?? '', notNeeded)
+      const step = { step: `undo#${id}`, stage: by === 'harness' ? 'heal' : 'judge', title, undoes: id, notNeeded }
       noted(() => history.append({ type: 'step', phase: 'end', ...step, observed: byWhom + detail }))
     }
     if (fault.isChange) return
@@ -402,7 +402,7 @@ export async function healLease(
         if (effect === 'hurt' || effect === 'stopped') await afterBoot.tryOn(fault.node, context.signal)
         const said = (await kind.heal(fault.parameters, fault.node, context)) ?? ''
         const tookMs = Math.ceil(performance.now() - started)
-        note('healed', `after ${sayMs(tookMs)}`, tookMs)
+        note('healed', `after ${sayMs(tookMs)}`, { tookMs })
         // Its proof needs a disk that the cluster software may have to mount, or that software itself.
         if (effect === 'restarted' || (effect === 'off' && fault.custom))
           await afterBoot.require(fault.node, context.signal)
@@ -417,7 +417,7 @@ export async function healLease(
       throw new Error('it is not in effect now, but a person may still be doing it')
     const hasRun = needsAfterBoot && (await afterBoot.require(fault.node, signal))
     const evidence = hasRun ? `${proof.evidence}; \`afterBoot\` exited 0` : proof.evidence
-    note('proven-healed', evidence)
+    note('proven-healed', evidence, { said })
     return { said, evidence }
   } catch (cause) {
     const why = limit.expired ? `not within ${sayMs(limitMs)}: ${messageOf(cause)}` : messageOf(cause)
@@ -427,6 +427,13 @@ export async function healLease(
     const then = needsAfterBoot ? `; ${sayAfterBootByHand(fault.node)}` : ''
     throw new NotHealed(`${fault.title} is not healed: ${why}\n  by hand: ${undo}${then}`, { cause })
   }
+}
+
+function sayUndone({ parameters }: Fault, undo: string, notNeeded = false): string {
+  if (notNeeded) return message('step.undo-not-needed', 'Not run, because the proof shows no change: {undo}', { undo })
+  return 'proof' in (parameters as object)
+    ? message('step.undone-proven', 'Undone afterwards, as the proof shows: {undo}', { undo })
+    : message('step.undone-unproven', 'Undone afterwards, unproven: {undo}', { undo })
 }
 
 /** The proof may wait for a service that went down with the fault, and another may need what the proof waits for. */

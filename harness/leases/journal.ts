@@ -148,6 +148,9 @@ export interface JournalState {
 /** The kind of lease that a step with an `undo` has. */
 export const stepChange = 'step-change'
 
+/** What the heal of such a lease returns if its proof has kept the undo from running. */
+export const undoNotNeeded = 'not needed'
+
 export class Journal {
   readonly path: string
 

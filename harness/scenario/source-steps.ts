@@ -32,6 +32,13 @@ export interface SourceSteps {
     options?: SourceOptions & {
       /** Reverses it when the scenario ends, however it ends. It runs on the same node, unless it has its own `on`. */
       undo?: string | StepSource | undefined
+      /**
+       * Shows the change. It must say no before the action, yes after it, and no again after `undo`. It is read on the
+       * same node, unless it has its own `on`. With it, what the action prints decides nothing.
+       */
+      prove?: string | StepSource | undefined
+      /** How long `prove` may lag behind the action, and behind its undo. Default: 30 s. */
+      within?: Duration | undefined
     },
   ) => Promise<string>
   /**

@@ -20,7 +20,7 @@ import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
 import { hasComparison } from '../values/exact-read.ts'
 
-export interface ReadLimits extends Pick<Purpose, 'isAction' | 'isHeal'> {
+export interface ReadLimits extends Pick<Purpose, 'isAction' | 'isHeal' | 'hasProof'> {
   signal: AbortSignal
   limitS: number
 }

@@ -19,7 +19,7 @@ export async function readVerbatim(
   source: Source,
   place: Place & { node: TargetNode },
   access: Access,
-  { signal, limitS, isAction = false, isHeal = false }: ReadLimits,
+  { signal, limitS, isAction = false, isHeal = false, hasProof }: ReadLimits,
 ): Promise<Output> {
   const { command = '', exitCode = 0, expect, ignore } = source
   const { node } = place
@@ -45,6 +45,7 @@ export async function readVerbatim(
     answers: answersFrom(source.answers).map(one => ({ ...one, text: filledIn(one.text, place, asWords) })),
     newSession: isAction,
     isHeal,
+    hasProof,
     readsLog: exitCode === 'any',
     foreseen: {
       texts: (expect ?? []).map(text => filledIn(text, place)),
@@ -61,6 +62,7 @@ export async function readVerbatim(
     errors: plain(stderr),
     ...(otherReadings.length > 0 && { otherReadings }),
     ...(code === null && { lacksExitCode: true }),
+    ...(skipped !== undefined && { isCutShort: true }),
   }
   const all = `${output.errors}\n${output.text}`
   // PowerShell goes on after an unknown command, and may then exit 0.

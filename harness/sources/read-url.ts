@@ -44,6 +44,7 @@ export async function readUrl(
   return {
     ...shown,
     ...(shown.text !== body && { versions: metaVersionsIn(body) }),
+    status,
     ...(isLogin && { loginPage: shown.text }),
     ...(isGood ? {} : { failure: `answered ${status}`, ...failedBy(`http ${status}`) }),
   }

@@ -19,8 +19,18 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
     ...access,
     async readSource(source, options) {
       const { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS } = options
-      const { isAction, isHeal, isRole, isValue } = options
-      const reading = { key: called, access, browser, signal, isAction, isHeal, isValue, limitS: limitMs / 1000 }
+      const { isAction, isHeal, hasProof, isRole, isValue } = options
+      const reading = {
+        key: called,
+        access,
+        browser,
+        signal,
+        isAction,
+        isHeal,
+        hasProof,
+        isValue,
+        limitS: limitMs / 1000,
+      }
       const meant = { node: known(node), primary: known(primary), variables }
       const place = runsOn === undefined ? meant : { ...meant, node: known(runsOn), variables: variablesAt(meant) }
       const output = await read(source, place, reading).catch((error: unknown) => {

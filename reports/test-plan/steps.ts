@@ -10,7 +10,7 @@ import type { FaultReport, OutageReport, ScenarioReport, StepReport } from '../m
 import { precise, withStart } from '../say.ts'
 import { resultWords, type PlanResult } from './words.ts'
 import { sayMeasured, sayTimeLimit } from '../../harness/history/timing.ts'
-import { whyItRemains } from '../verdict/remaining-changes.ts'
+import { whyItRemains, whyNotUndone } from '../verdict/remaining-changes.ts'
 
 const noOutage = message('case.no-outage', 'No outage')
 const findPrimary = message('step.which-node-is-primary', 'find the primary')
@@ -156,10 +156,10 @@ function sayTimeTaken({ timing, within, outcome, from, to = from }: StepReport):
 }
 
 function sayUndone({ change }: StepReport, { stages }: ScenarioReport): string | undefined {
-  if (!change?.lease) return undefined
-  if (change.uncertain) return whyItRemains.uncertain
+  if (!change?.lease || change.untouched) return undefined
   const undone = stages.flatMap(({ steps }) => steps).find(({ undoes }) => undoes === change.lease)
-  return undone?.title ?? whyItRemains['not-undone']
+  const why = whyNotUndone(change, undone)
+  return why ? whyItRemains[why] : undone?.title
 }
 
 function sayInEffect({ title }: FaultReport): string {

@@ -1,4 +1,5 @@
 // The changes that the steps of a run have made, or may have made, and that Haywire has not undone.
+import type { StepEvent } from '../../harness/history/history.ts'
 import type { Outline } from '../../harness/history/outline.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { message } from '../../harness/message.ts'
@@ -32,15 +33,15 @@ export const whyItRemains = {
 /** In the order in which they were made. The guardian undoes a change after the end of its scenario. */
 export function remainingChangesIn(outline: Outline): RemainingChange[] {
   const steps = outline.filter(event => event.type === 'step')
-  const undone = new Set(steps.flatMap(({ undoes }) => undoes ?? []))
   const passed = passedIn(outline)
   return steps.flatMap(({ step, phase, change }, index) => {
-    if (phase !== 'begin' || !change || undone.has(change.lease ?? '')) return []
+    if (phase !== 'begin' || !change) return []
     const { what, node, undo, byPerson } = change
     const end = steps.find((one, at) => at > index && one.step === step)
-    if (end?.change?.untouched) return []
+    const undoing = steps.find(({ undoes }) => undoes !== undefined && undoes === change.lease)
+    const withUndo = whyNotUndone(end?.change ?? { ...change, ...(undoing?.notNeeded && { uncertain: true }) }, undoing)
+    if (end?.change?.untouched || !withUndo) return []
     const around = steps.findLast((one, at) => at < index && one.planStep)
-    const withUndo = end?.change?.uncertain ? 'uncertain' : 'not-undone'
     const withoutUndo = end?.outcome === 'pass' ? 'no-undo' : 'unfinished'
     const scenario = step.replace(/#\d+$/, '')
     return {
@@ -70,6 +71,24 @@ function passedIn(outline: Outline): Set<string | undefined> {
  */
 export function changesToShow(changes: RemainingChange[] | undefined, passed: boolean): RemainingChange[] {
   return (changes ?? []).filter(({ undo, notPassed }) => !passed || notPassed || undo !== undefined)
+}
+
+/** Undefined if it is undone. A change that its proof has never shown may be half made, or the proof may be wrong. */
+export function whyNotUndone(
+  { uncertain, proof }: NonNullable<StepEvent['change']>,
+  undoing: Pick<StepEvent, 'notNeeded'> | undefined,
+): 'uncertain' | 'not-undone' | undefined {
+  if (undoing) return uncertain && undoing.notNeeded ? 'uncertain' : undefined
+  return uncertain && proof === undefined ? 'uncertain' : 'not-undone'
+}
+
+/** One note for each undo that nothing but its own answer shows to have worked. */
+export function unprovenUndosIn(outline: Outline): string[] {
+  const changes = outline.flatMap(one => (one.type === 'step' && one.phase === 'begin' && one.change) || [])
+  const unproven = changes.flatMap(({ what, undo, proof }) => (undo !== undefined && proof === undefined ? what : []))
+  return [...new Set(unproven)].map(what =>
+    message('case.unproven-undo', 'the undo of "{what}" is unproven, because the step has no proof', { what }),
+  )
 }
 
 /** `5.1 step 2` */

@@ -41,6 +41,7 @@ export function stepsOf(events: PlannedEvent[], target: Target, deadlineOf: Dead
     else if (last) {
       last.commands = [...(last.commands ?? []), event.command]
       last.timeoutMs = msOf(event.timeout)
+      if (event.proof !== undefined) last.proof = [event.proof]
       if (event.undo !== undefined) last.undo = event.undo
     }
   }

@@ -100,8 +100,9 @@ export class Steps {
     const where = { ...(await this.#where(step, since)), ...(since && { since }) }
     const source = typeof check === 'string' ? this.#checks[this.#checkNamed(check)] : (check ?? step.do ?? from)
     // With `within`, the step may be waiting for fencing to power the node on.
-    if (longForm(source ?? {}).command && !within) this.#injections.requireRunning(step.on ?? [])
-    if (step.do) return t.run(step.do, { ...where, undo: this.#undoOf(step) })
+    if (longForm(source ?? {}).command && (step.do || !within)) this.#injections.requireRunning(step.on ?? [])
+    if (step.do)
+      return t.run(step.do, { ...where, undo: this.#beside('undo', step), prove: this.#beside('prove', step), within })
     if (check)
       return t.check(typeof check === 'string' ? this.#checkNamed(check) : check, { ...where, within, for: step.for })
     if (remember !== undefined && from) {
@@ -124,16 +125,16 @@ export class Steps {
     this.#isSettled = !this.#injections.areOpen
   }
 
-  #undoOf({ undo }: Step): string | StepSource | undefined {
-    const { on, ...source } = longForm(undo ?? {}) as { on?: string }
-    if (on === undefined) return undo
+  #beside(key: 'undo' | 'prove', step: Step): string | StepSource | undefined {
+    const { on, ...source } = longForm(step[key] ?? {}) as { on?: string }
+    if (on === undefined) return step[key]
     const { names, findings } = this.#injections
-    if (atKey('undo', () => names.roleOf(on)) === 'primary') {
+    if (atKey(key, () => names.roleOf(on)) === 'primary') {
       findings.needs.add('holder')
       return { ...source, on: 'primary' }
     }
     const [machine, other] = names.find(on) ?? []
-    if (!machine || other) throw new PlanMistake(['undo', 'on'], 'must be `primary`, or the name of one machine')
+    if (!machine || other) throw new PlanMistake([key, 'on'], 'must be `primary`, or the name of one machine')
     return { ...source, on: machine }
   }
 

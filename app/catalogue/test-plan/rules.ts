@@ -94,9 +94,9 @@ function uncheckedExpectation({ check, expected }: Step): Mistake[] {
   )
 }
 
-function verifies({ do: action, wait, remember, task }: Step): boolean {
-  if (action)
-    return (longForm(action).expect ?? longForm(action).absent) !== undefined || hasComparison(longForm(action))
+function verifies({ do: action, prove, wait, remember, task }: Step): boolean {
+  const source = longForm(action ?? {})
+  if (action) return (prove ?? source.expect ?? source.absent) !== undefined || hasComparison(source)
   return wait ? wait === 'healthy' || wait === 'served' : (remember ?? task) === undefined
 }
 

@@ -17,7 +17,7 @@ export const keysByAction = {
   fault: ['on', 'as', 'with', 'for', 'service', 'selfHealing'],
   heal: [],
   wait: ['on', 'as'],
-  do: ['on', 'as', 'undo'],
+  do: ['on', 'as', 'undo', 'prove', 'within'],
   check: ['on', 'as', 'within', 'since', 'for'],
   remember: ['from', 'on', 'as', 'within'],
   compare: ['from', 'on', 'as', 'within', 'since', 'changed'],
@@ -46,6 +46,10 @@ const limits = z.strictObject(
   ),
 ) as z.ZodType<Record<string, number>>
 
+const besideAction = textOr(
+  schemas.run.extend({ on: word.optional().describe('`primary`, or one machine. Default: where `do` ran.') }),
+)
+
 const step = z
   .strictObject({
     title: prose.describe('What reports call the step.'),
@@ -54,9 +58,8 @@ const step = z
     heal: words.describe('Heals a fault, given by its `as`, its node or its name. `all` heals every fault.'),
     wait: timeOr('served', 'healthy').describe('Waits for a time, or until the cluster is `served` or `healthy`.'),
     do: textOr(schemas.run).describe('Runs a command, sends a request or acts on a page, once.'),
-    undo: textOr(
-      schemas.run.extend({ on: word.optional().describe('`primary`, or one machine. Default: where `do` ran.') }),
-    ).describe('Reverses `do` when the case ends, however it ends.'),
+    undo: besideAction.describe('Reverses `do` when the case ends, however it ends.'),
+    prove: besideAction.describe('Shows the change: it says no before `do`, yes after it, and no again after `undo`.'),
     check: textOr(schemas.check).describe(
       "Checks a command, URL or page, or one of the target's `checks` by its name.",
     ),
@@ -68,7 +71,9 @@ const step = z
     as: ownName.describe('Names the nodes of `on` for later steps.'),
     with: z.record(z.string(), oneOrMore(text)).describe("The fault's parameters."),
     for: duration.describe('How long the check must hold, or how long the fault lasts before it is healed.'),
-    within: duration.describe('How long the step may wait for the expected result. Default: it must hold at once.'),
+    within: duration.describe(
+      'How long the step may wait for the expected result. Default: it must hold at once, and `prove` within 30 s.',
+    ),
     since: z
       .string({ error: sinceForms })
       .refine(typed => /^(?:step|(?:fault|heal)(?:\s+\S.*)?)$/i.test(typed), sinceForms)
@@ -131,7 +136,7 @@ export type Step = z.output<typeof step>
 
 /** The sources that a step has written out with their keys. */
 export function sourcesOf(step: Step): { key: string; source: Source }[] {
-  return (['check', 'do', 'undo', 'from'] as const).flatMap(key => {
+  return (['check', 'do', 'undo', 'prove', 'from'] as const).flatMap(key => {
     const source = step[key]
     return typeof source === 'object' ? { key, source } : []
   })

@@ -10,7 +10,7 @@ import { withoutLogMessages } from './log-lines.ts'
 import { doubtOfSilence, joined, type Printed } from './output.ts'
 import { ConsoleSession, exitedEarly, type ConsoleSettings, type Typing } from './session.ts'
 import { Terminal } from './terminal.ts'
-import { switchesContext, unfamiliarIn, type TypedLine } from './script.ts'
+import { onlyLeaves, switchesContext, unfamiliarIn, type TypedLine } from './script.ts'
 
 /** An unused session is closed after this time, unless it has no prompt: such a console takes seconds to wake. */
 const idleMs = 15_000
@@ -112,7 +112,7 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
     options: CommandOptions,
     signal: AbortSignal,
   ): Promise<Printed & Pick<CommandResult, 'skipped' | 'unfamiliar'>> {
-    const { newSession: isAction = false, isHeal = false, verbatim, readsLog, foreseen } = options
+    const { newSession: isAction = false, isHeal = false, hasProof, verbatim, readsLog, foreseen } = options
     const shared = { used: new Set<Answer>(), isAction, isTranscript: !verbatim, readsLog }
     const lines = linesOf(command)
     const hasModes = !this.#settings.learnsPrompt && !this.#settings.answersEnd
@@ -125,9 +125,9 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
       const typing = { ...this.#typing(signal, answersIn(options)), ...shared }
       const printed = await session.type(line, { ...typing, keepsLateMessages: isAction && skipped !== undefined })
       const stopped = { ...printed, ...(skipped !== undefined && { skipped }) }
-      if (this.#hasFailed(printed)) return stopped
+      if (this.#hasFailed(printed)) return hasProof && onlyLeaves(lines.slice(index + 1)) ? printed : stopped
       parts.push({ ...printed, command: line, hasNewPrompt: !prompts.has(session.prompt) })
-      const message = unfamiliarIn(parts, { lines, isAction, isHeal, hasModes, foreseen })
+      const message = unfamiliarIn(parts, { lines, isAction, isHeal, hasProof, hasModes, foreseen })
       if (message !== undefined) return { ...stopped, unfamiliar: { command: line, message } }
     }
     return joined(parts)

@@ -12,7 +12,7 @@ export interface TypedLine extends Printed {
   hasNewPrompt: boolean
 }
 
-interface Script extends Pick<CommandOptions, 'foreseen' | 'isHeal'> {
+interface Script extends Pick<CommandOptions, 'foreseen' | 'isHeal' | 'hasProof'> {
   lines: string[]
   isAction: boolean
   /** false for a built-in product, in which no line changes what the next one acts on */
@@ -38,6 +38,11 @@ export function onlyShows(command: string): boolean {
   return linesOf(command).every(line => showingCommand.test(line))
 }
 
+/** Whether these lines of a script, if any, only leave a mode or the session. */
+export function onlyLeaves(lines: string[]): boolean {
+  return lines.every(line => leavingCommand.test(line))
+}
+
 /** Whether the command selects what later ones are about. */
 export function switchesContext(command: string): boolean {
   return switchingCommand.test(command) && !onlyShows(command)
@@ -47,13 +52,17 @@ function mayBeInOldContext({ command, hasNewPrompt }: TypedLine): boolean {
   return switchesContext(command) && !hasNewPrompt
 }
 
-function needsConfirmation(latest: TypedLine, typed: TypedLine[], { lines, isAction, foreseen }: Script): boolean {
-  const { command } = latest
+function needsConfirmation(latest: TypedLine, typed: TypedLine[], script: Script): boolean {
+  const { lines, isAction, hasProof, foreseen } = script
+  const { command, hasNewPrompt } = latest
+  const showsExpected = ({ stdout }: Printed): boolean => foreseen?.texts.some(text => affirms(stdout, text)) ?? false
+  // A line that leads to a new prompt was accepted, in whatever words. And leaving does no harm.
+  if (hasProof && hasNewPrompt) return false
+  if (isAction && onlyLeaves(lines.slice(typed.length)) && (hasProof || showsExpected(latest))) return false
   // A reading has output on any line, but must not go on to read another context or node than it has asked for.
   if (typed.length < lines.length) return isAction || mayBeInOldContext(latest)
   // The `Done` of an earlier line says nothing about the last one.
-  const showsExpected = ({ stdout }: Printed): boolean => foreseen?.texts.some(text => affirms(stdout, text)) ?? false
-  return isAction && typed.some(showsExpected) && !showsExpected(latest) && !leavingCommand.test(command)
+  return isAction && typed.some(showsExpected) && !leavingCommand.test(command)
 }
 
 /** An error may quote its command, or have a single expected word by chance. */

@@ -65,13 +65,18 @@ export const stepEvent = z
         byPerson: z.literal(true).optional(),
         lease: z.string().optional().describe('Its id in the journal, if it has an undo.'),
         undo: z.string().optional(),
+        proof: z.string().optional().describe('What shows the change. Without it, an undo is unproven.'),
         untouched: z.literal(true).optional().describe('The step was refused before it had changed anything.'),
-        uncertain: z.literal(true).optional().describe('The step may not have made it, so the undo is not run.'),
+        uncertain: z
+          .literal(true)
+          .optional()
+          .describe('The step may not have made it, so the undo runs only if a proof later says otherwise.'),
       })
       .optional()
       .describe("What the scenario's own command or task changes."),
     repair: z.literal(true).optional().describe('It tells of services that a boot has lost, after the verdict.'),
     undoes: z.string().optional().describe('The lease of the change that was undone.'),
+    notNeeded: z.literal(true).optional().describe('With `undoes`: the proof said no, so the undo did not run.'),
     unseen: z.boolean().optional().describe('The last poll got no usable answer.'),
     unclear: z
       .literal(true)

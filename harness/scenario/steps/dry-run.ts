@@ -20,7 +20,7 @@ export type DryRunEvent =
       'check' | 'expected' | 'rows' | 'within' | 'for' | 'action' | 'allowedMs'
     >)
   | ({ does: 'fault'; fault: Fault; undo: string } & InjectOptions)
-  | { does: 'command'; command: string; timeout?: Duration; undo?: string }
+  | { does: 'command'; command: string; timeout?: Duration; undo?: string; proof?: string }
   | { does: 'heal'; fault: Fault }
   | { does: 'hold'; length: Duration; until?: 'failover' }
 
@@ -48,7 +48,7 @@ export class RehearsedStory extends Story {
     this.#emit({ does: 'step', title, for: length })
   }
 
-  override wouldRun(command: string, options?: { timeout?: Duration; undo?: string }): void {
+  override wouldRun(command: string, options?: { timeout?: Duration; undo?: string; proof?: string }): void {
     this.#emit({ does: 'command', command, ...options })
   }
 

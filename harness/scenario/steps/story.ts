@@ -157,7 +157,7 @@ export class Story {
   }
 
   /** Tells `--plan` what the latest step runs, and for how long at most. A real run ignores it. */
-  wouldRun(_command: string, _options?: { timeout?: Duration; undo?: string }): void {}
+  wouldRun(_command: string, _options?: { timeout?: Duration; undo?: string; proof?: string }): void {}
 
   /** Takes one measurement on a node, and records it or its error as a sample of `probe` for the checks. */
   async measure(probe: string, node: string, observe: () => Promise<unknown>): Promise<void> {

@@ -45,7 +45,10 @@ export const inSyncChangeKind: FaultKind<Change> = {
   prove: async () => ({ proven: true, evidence: '`do` exited 0' }),
 
   async heal(change, origin, context) {
-    if (!undoneInScenario.has(change)) await undoOnPrimary(change, origin, context)
+    // If `do` has failed because its name was in use, `undo` would delete what the user had before.
+    if (undoneInScenario.has(change) || (context.unproven === 'failed' && (await isUnchanged(change, origin, context))))
+      return
+    await undoOnPrimary(change, origin, context)
   },
 
   async proveHealed(change, origin, context) {
@@ -61,9 +64,7 @@ export const inSyncChangeKind: FaultKind<Change> = {
     const proof = await proveOriginal(original, reader, context.signal)
     if (proof.proven) return proof
     // If sync is dead, an undo on a new primary does not reach the node that was changed.
-    const isRead = placesOf(item, access.target.nodes).some(({ node }) => node?.name === origin)
-    const mismatches = await mismatchesOf(original, reader, context.signal)
-    if (isRead && !mismatches.some(({ where }) => where === origin)) return proof
+    if (await isOriginalOn(origin, original, reader, context.signal)) return proof
     const failure = await runChange('undo', change, origin, context).then(() => undefined, messageOf)
     if (failure !== undefined) return { proven: false, why: `${proof.why}\n${failure}` }
     return proveOriginal(original, reader, context.signal)
@@ -103,6 +104,26 @@ async function undoOnPrimary(change: Change, origin: string, { access, signal }:
     return { value: undefined, satisfied: failure === undefined, observed: failure ?? 'it exited 0', final }
   }
   await eventually('`undo` exits 0', undo, { within: `${bootLimitMs(access.target)}ms`, every: '2s', signal })
+}
+
+async function isUnchanged({ item: name, original }: Change, origin: string, context: Context): Promise<boolean> {
+  const access = context.access as Access<GenericTarget>
+  const item = access.target.inSync?.[name]
+  if (!item || !original) return false
+  const browser = new KeptBrowser()
+  await using _browser = { [Symbol.asyncDispose]: () => browser.close() }
+  return await isOriginalOn(origin, original, { name, item, sources: new Sources(access, browser) }, context.signal)
+}
+
+async function isOriginalOn(
+  node: string,
+  original: Fingerprint,
+  reader: ItemReader,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { item, sources } = reader
+  const isRead = placesOf(item, sources.target.nodes).some(place => place.node?.name === node)
+  return isRead && (await mismatchesOf(original, { ...reader, item: { ...item, on: [node] } }, signal)).length === 0
 }
 
 function proveOriginal(original: Fingerprint, reader: ItemReader, signal: AbortSignal): Promise<Proof> {

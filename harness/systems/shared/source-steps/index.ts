@@ -37,10 +37,11 @@ import { comparedWith, withValue, type Value } from '../../../sources/values.ts'
 import { type Reach, noPrimary, placesOf } from '../../../sources/where.ts'
 import { expectationOf } from '../../../sources/conditions.ts'
 import type { Fault } from '../../../fault.ts'
-import type { StepEvent } from '../../../history/history.ts'
-import { milliseconds } from '../../../time/duration.ts'
+import { milliseconds, type Duration } from '../../../time/duration.ts'
 import { Stopwatch, type Look, type Timeline } from './stopwatch.ts'
-import { hasMadeChange, sayAt, Undo } from './undo.ts'
+import { Action, beforeAction } from './action.ts'
+import { Companion, type OwnPlace } from './companion.ts'
+import { usualLag } from './proof.ts'
 
 /** What a run gives these steps. A dry run has none of the optional parts. */
 export interface StepParts {
@@ -83,20 +84,19 @@ export class Steps implements SourceSteps {
   }
 
   readonly run: SourceSteps['run'] = async (written, options = {}) => {
-    requireOptions('run', options, ['undo'])
-    const { story, beforeChange } = this.#parts
-    const reader = this.#reader('run', written, options, 'primary')
-    const undo = options.undo === undefined ? undefined : this.#undoOf(reader, options.undo, options)
-    const places: Place[] = story.dryRun ? [{}] : await this.#placesOf(reader)
+    requireOptions('run', options, ['undo', 'prove', 'within'])
+    const { story, beforeChange, acting } = this.#parts
+    const action = this.#actionOf(written, options)
+    const places: Place[] = story.dryRun ? [{}] : await this.#placesOfAction(action)
+    await this.#requireNotThere(action, places)
     const { intact, impaired } = this.#reach()
     const afterChange = await beforeChange?.([...intact, ...impaired].map(nameOf))
-    const allowedMs = allowedMsOf(reader, options.undo)
     const outputs: string[] = []
     try {
       for (const place of places) {
-        const action = this.#act(reader, place, { title: options.title, undo, allowedMs })
-        this.#parts.acting?.(action)
-        outputs.push(await action)
+        const acted = this.#act(action, place, options)
+        acting?.(acted)
+        outputs.push(await acted)
       }
     } finally {
       // A command that fails may have changed something too.
@@ -182,54 +182,89 @@ export class Steps implements SourceSteps {
     await this.#expect(title, reader, { ...comparison, ...(within !== undefined && { within }) })
   }
 
-  async #act(
-    reader: StepReader,
-    place: Place,
-    { title, undo, allowedMs }: { title?: string; undo?: Undo; allowedMs: number },
-  ): Promise<string> {
+  #actionOf(written: string | StepSource, options: RunOptions): Action {
+    const { undo, prove, within } = options
+    if (within !== undefined && prove === undefined)
+      throw new TypeError(
+        '`within` is the time that `prove` may lag, and the step has none. For the action, set `timeout`',
+      )
+    const reader = this.#reader('run', written, options, 'primary', prove !== undefined)
+    return new Action(reader, {
+      undo: undo === undefined ? undefined : this.#companion('undo', undo, reader, options),
+      prove: prove === undefined ? undefined : this.#companion('prove', prove, reader, options),
+      lagMs: milliseconds(within ?? usualLag),
+    })
+  }
+
+  #companion(
+    key: 'undo' | 'prove',
+    written: string | StepSource,
+    action: StepReader,
+    { nodes }: SourceOptions,
+  ): Companion {
+    const { on, ...keys } = (typeof written === 'string' ? { command: written } : written) as { on?: NodeLike }
+    const use = key === 'undo' ? 'run' : 'check'
+    const { source, variables } = this.#parsed(use, keys, nodes)
+    const isRole = on === 'primary'
+    if (isRole && this.#parts.noPrimary !== undefined)
+      throw new TypeError(`\`${key}\` needs the primary, but ${this.#parts.noPrimary}`)
+    const machine = on === undefined || isRole ? undefined : machineNamed(nameOf(on), action.target)
+    const own: OwnPlace = isRole ? on : machine && [machine.name]
+    if (use === 'check') requireVerifiable(use, { ...source, on: own ?? action.source.on }, action.target)
+    return new Companion(key, this.#readerOf(use, source, variables), own, action)
+  }
+
+  async #placesOfAction({ reader, prove }: Action): Promise<Place[]> {
+    const places = await this.#placesOf(reader)
+    if (prove?.on !== 'primary' || refersToPrimary(reader.source)) return places
+    const [{ primary } = {}] = await this.#placesOf(this.#readerOf('check', { ...prove.source, on: 'primary' }, {}))
+    return places.map(place => ({ ...place, primary }))
+  }
+
+  async #requireNotThere(action: Action, places: Place[]): Promise<void> {
+    const { prove } = action
+    const { story } = this.#parts
+    if (!prove) return
+    const look = (signal: AbortSignal): ReturnType<Action['lookBefore']> => action.lookBefore(prove, places, signal)
+    await story.expect(beforeAction.title, {
+      check: scenarioSteps.name,
+      expected: beforeAction.expected,
+      acts: true,
+      look,
+    })
+    story.wouldRun(prove.say({}), { timeout: limitOf(prove.source, readLimitS * 1000) })
+    // The assertion does not stop the step if its check is left out.
+    if (!story.dryRun && !action.mayBegin(places)) throw new Error('nothing was done, because `prove` did not say no')
+  }
+
+  async #act(action: Action, place: Place, options: RunOptions): Promise<string> {
     const { story, journalled } = this.#parts
-    const node = place.node?.name
-    const on = node === undefined ? reader.source.on : [node]
-    const change: StepEvent['change'] = { what: sayAt(place, reader), node, undo: undo?.say(place) }
-    let output = ''
-    let isMade = false
+    const { reader, undo, prove } = action
+    const on = place.node ? [place.node.name] : reader.source.on
+    const attempt = action.attemptAt(place)
     const act = (): Promise<void> =>
-      this.#expect(title ?? titleOn(this.#called(reader), on), reader, {
+      this.#expect(options.title ?? titleOn(this.#called(reader), on), reader, {
+        ...(prove && { expected: expectedOf(prove.reader) }),
         acts: true,
         action: { name: runAction, on: String(on ?? '') },
-        recorded: { change },
-        allowedMs,
-        async look() {
-          // An aborted action would stay half done, or go on running on its node and make its change after the undo.
-          const answer = await reader.read(place, new AbortController().signal)
-          output = answer.value
-          isMade = hasMadeChange(reader.source, answer)
-          if (undo && !isMade) change.uncertain = true
-          if (answer.output.isUntouched) change.untouched = true
-          return reader.concluded([answer])
-        },
+        recorded: { change: attempt.change },
+        allowedMs: allowedMsOf(reader, options),
+        look: () => action.take(place, attempt),
       })
     story.signal.throwIfAborted()
-    if (!undo || story.dryRun) return act().then(() => output)
+    if (!undo || story.dryRun) return act().then(() => attempt.output)
     if (!journalled) throw new TypeError('`undo` works only in a scenario that Haywire runs')
     let acted: Promise<void> | undefined
     const underLease = async (lease: string): Promise<void> => {
-      change.lease = lease
+      attempt.change.lease = lease
       await Promise.allSettled([(acted = act())])
     }
-    await journalled(undo.changeAt(place, { act: underLease, secrets: [...this.#secrets] }), () => isMade)
+    await journalled(
+      action.changeAt(undo, place, { act: underLease, secrets: [...this.#secrets] }),
+      () => attempt.needsUndo,
+    )
     await acted
-    return output
-  }
-
-  #undoOf(action: StepReader, written: string | StepSource, { nodes }: SourceOptions): Undo {
-    const { on, ...keys } = (typeof written === 'string' ? { command: written } : written) as { on?: NodeLike }
-    const { source, variables } = this.#parsed('run', keys, nodes)
-    const isRole = on === 'primary'
-    if (isRole && this.#parts.noPrimary !== undefined)
-      throw new TypeError(`\`undo\` needs the primary, but ${this.#parts.noPrimary}`)
-    const machine = on === undefined || isRole ? undefined : machineNamed(nameOf(on), action.target)
-    return new Undo(action, this.#readerOf('run', source, variables), isRole ? on : machine && [machine.name])
+    return attempt.output
   }
 
   /** Starts to read now, and leaves the assertion to the step's turn. */
@@ -263,9 +298,9 @@ export class Steps implements SourceSteps {
     }, abandon)
   }
 
-  #reader(use: Use, written: string | StepSource, options: SourceOptions, usual: On): StepReader {
+  #reader(use: Use, written: string | StepSource, options: SourceOptions, usual: On, hasProof = false): StepReader {
     const { source, variables } = this.#parsed(use, written, options.nodes)
-    return this.#placed(use, source, variables, { ...options, usual })
+    return this.#placed(use, source, variables, { ...options, usual, hasProof })
   }
 
   #parsed(
@@ -307,7 +342,12 @@ export class Steps implements SourceSteps {
     use: Use,
     source: ParsedSource,
     variables: Record<string, string>,
-    { on = source.on, usual, since }: Pick<SourceOptions, 'on'> & { usual: On; since?: Since },
+    {
+      on = source.on,
+      usual,
+      since,
+      hasProof,
+    }: Pick<SourceOptions, 'on'> & { usual: On; since?: Since; hasProof?: boolean },
   ): StepReader {
     const driver = this.#driver
     if (on !== undefined && !isOnEachNode(source))
@@ -317,7 +357,7 @@ export class Steps implements SourceSteps {
     const placed = isOnEachNode(source) ? { ...source, on: parseOn(on ?? usual, driver.cluster.target) } : source
     if (refersToPrimary(placed) && this.#parts.noPrimary !== undefined)
       throw new TypeError(`the step needs the primary, but ${this.#parts.noPrimary}. Name a node with \`on\``)
-    requireVerifiable(use, placed, driver.cluster.target)
+    if (!hasProof) requireVerifiable(use, placed, driver.cluster.target)
     return this.#readerOf(use, placed, variables, since?.action === 'heal' ? since.nodes : [])
   }
 
@@ -362,31 +402,43 @@ export class Steps implements SourceSteps {
 
   async #expect<T>(
     title: string,
-    { source, variables, redacted }: StepReader,
+    reader: StepReader,
     own: Partial<Expectation<T>> & Pick<Expectation<T>, 'look'>,
   ): Promise<void> {
     const { story } = this.#parts
-    const shown = (text: string): string => redacted(filledIn(text, { variables }))
-    await story.expect(shown(title), {
+    const { source, variables, redacted } = reader
+    await story.expect(redacted(filledIn(title, { variables })), {
       check: scenarioSteps.name,
-      expected: shown(expectationOf(source)),
+      expected: expectedOf(reader),
       every: '1s',
       ...own,
     })
-    const limitMs = timeoutOf(source) ?? (own.action ? actionLimitMs : readLimitS * 1000)
     const preposition = source.command === undefined ? 'for' : 'on'
     const where = source.on ? `${preposition} ${sayOn(source.on)}${source.clientCommand ? ',' : ':'} ` : ''
-    const undo = own.recorded?.change?.undo
+    const { undo, proof } = own.recorded?.change ?? {}
+    const unproven = proof === undefined ? 'unproven, because the step has no `prove`. ' : ''
     story.wouldRun(where + saySource(source), {
-      ...(!own.within && { timeout: `${limitMs / 1000}s` }),
-      ...(undo !== undefined && { undo: `Haywire runs at the end, ${undo}` }),
+      ...(!own.within && { timeout: limitOf(source, own.action ? actionLimitMs : readLimitS * 1000) }),
+      ...(proof !== undefined && { proof }),
+      ...(undo !== undefined && { undo: `${unproven}Haywire runs at the end, ${undo}` }),
     })
   }
 }
 
-/** The time that the stated timeouts give an action and its undo, which run on one node after the other. */
-function allowedMsOf({ source, target: { nodes } }: StepReader, undo: string | StepSource | undefined): number {
-  return placesOf(source, nodes, dataNodesOf(nodes)[0]).length * ((timeoutOf(source) ?? 0) + (timeoutOf(undo) ?? 0))
+type RunOptions = NonNullable<Parameters<SourceSteps['run']>[1]>
+
+function expectedOf({ source, variables, redacted }: StepReader): string {
+  return redacted(filledIn(expectationOf(source), { variables }))
+}
+
+function limitOf(source: ParsedSource, usualMs: number): Duration {
+  return `${(timeoutOf(source) ?? usualMs) / 1000}s`
+}
+
+/** The time that the stated limits give an action and its undo, which run on one node after the other. */
+function allowedMsOf({ source, target: { nodes } }: StepReader, { undo, within = '0s' }: RunOptions): number {
+  const onOneNode = (timeoutOf(source) ?? 0) + (timeoutOf(undo) ?? 0) + milliseconds(within) * (undo ? 2 : 1)
+  return placesOf(source, nodes, dataNodesOf(nodes)[0]).length * onOneNode
 }
 
 function confidentialIf(isToken: boolean, written: string | StepSource): string | StepSource {

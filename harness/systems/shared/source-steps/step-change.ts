@@ -1,14 +1,17 @@
 // The change of a step that has an `undo`. It is journalled like a fault, so any process can undo it.
 import { AccessError, quote } from '../../../access.ts'
 import type { FaultContext, FaultKind, Proof } from '../../../fault.ts'
-import { stepChange } from '../../../leases/journal.ts'
+import { stepChange, undoNotNeeded } from '../../../leases/journal.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
-import { readSource, timeoutOf } from '../../../source.ts'
+import { readSource, timeoutOf, type SourceResult } from '../../../source.ts'
+import { readLimitS } from '../../../sources/output.ts'
 import { folderOf } from '../../../sources/read-command.ts'
 import type { Source } from '../../../target/keys/source.ts'
-import { messageOf } from '../../../text/error-text.ts'
+import type { OwnPlace } from './companion.ts'
 import { machineNamed } from './places.ts'
+import { asProof, untilProofSays, type UsualNo } from './proof.ts'
 import { unlessRefused } from './refusals.ts'
+import { unanswered } from './step-reader.ts'
 
 export interface StepChange {
   /** Makes the change, and never rejects. The journal does not keep it. */
@@ -18,14 +21,23 @@ export interface StepChange {
   undo: Source
   /** what the placeholders meant when the change was made */
   place: { node?: string | undefined; primary?: string | undefined; variables: Record<string, string> }
-  /** a machine, or the role; absent if the undo runs where the change was made */
-  on?: [string] | 'primary' | undefined
+  /** where the undo runs */
+  on?: OwnPlace
+  /** the step's `prove`, which has said no before the action */
+  proof?: ChangeProof
   /** where a `clientCommand` runs */
   folder: string
   /** the undo in words, without secrets */
   byHand: string
   /** the values among the variables that must not be shown */
   secrets: string[]
+}
+
+interface ChangeProof {
+  source: Source
+  on: OwnPlace
+  lagMs: number
+  usual: UsualNo | undefined
 }
 
 /** Waits for a healthy cluster. Undefined if it stays unhealthy. */
@@ -42,16 +54,19 @@ export function stepChangeKind(recovery: Recovery): FaultKind<StepChange> {
     what: 'The change of a `do` step or of t.run() that has an `undo`. It is not a failure, and excuses no outage.',
     effect: () => 'unharmed',
     needs: [],
-    timeoutMs: ({ limitMs, undo }) => Math.max(limitMs, timeoutOf(undo) ?? actionLimitMs),
+    timeoutMs: ({ limitMs, undo, proof }) =>
+      Math.max(limitMs, timeoutOf(undo) ?? actionLimitMs) +
+      (proof ? proof.lagMs + 2 * (timeoutOf(proof.source) ?? 1000 * readLimitS) : 0),
     inject: async (change, _, { lease }) => change.act?.(lease),
     // The step judges its own output.
     prove: async () => ({ proven: true, evidence: 'the step has ended' }),
 
     async heal(change, _, context) {
-      if (context.unproven) return
+      if (context.unproven && !change.proof) return undefined
       const { proof, hasRun } = await undo(change, context, recovery)
       if (!proof.proven && !hasRun) throw new Error(proof.why)
       proofs.set(context, proof)
+      return hasRun ? undefined : undoNotNeeded
     },
 
     proveHealed: async (_change, _, context) => proofs.get(context) ?? { proven: false, why: unknownResult },
@@ -64,47 +79,99 @@ interface Attempt {
   hasRun: boolean
 }
 
-async function undo(change: StepChange, context: FaultContext, recovery: Recovery): Promise<Attempt> {
-  if (change.on === 'primary') {
+async function undo(written: StepChange, context: FaultContext, recovery: Recovery): Promise<Attempt> {
+  const attempt = (change: StepChange, isHealthy: boolean): Promise<Attempt> =>
+    change.proof ? provenAttempt(change, change.proof, context, isHealthy) : unprovenAttempt(change, context)
+  if (written.on === 'primary' || written.proof?.on === 'primary') {
     const { primary } = (await recovery(context)) ?? {}
     if (primary === undefined) throw new Error('`undo` did not run, because it needs a healthy cluster with a primary')
-    return attempt({ ...change, place: { ...change.place, primary } }, primary, context)
+    return attempt({ ...written, place: { ...written.place, primary } }, true)
   }
   // It does not wait at first, because the change may be what keeps the cluster unhealthy.
-  const first = await attempt(change, change.on?.[0], context)
-  if (first.proof.proven || !(await recovery(context))?.wasUnhealthy) return first
-  return attempt(change, change.on?.[0], context)
+  const first = await attempt(written, false)
+  if (first.proof.proven) return first
+  const recovered = await recovery(context)
+  if (!recovered?.wasUnhealthy && !(recovered && written.proof && !first.hasRun)) return first
+  const second = await attempt(written, true)
+  return { ...second, hasRun: first.hasRun || second.hasRun }
 }
 
-async function attempt(change: StepChange, runsOn: string | undefined, context: FaultContext): Promise<Attempt> {
-  const { access, signal } = context
-  const { place, secrets, folder } = change
-  const { clientCommand } = change.undo
+async function unprovenAttempt(change: StepChange, context: FaultContext): Promise<Attempt> {
+  const { result, hasRun, say } = await ask('undo', change, context)
+  const { expect } = change.undo
+  const success = expect ? `showed "${expect.join('", "')}"` : 'succeeded'
+  return {
+    proof: result.answer ? { proven: true, evidence: say(success) } : { proven: false, why: say(result.problem) },
+    hasRun,
+  }
+}
+
+/** The proof said no before the action, so only another no keeps the undo from running. */
+async function provenAttempt(
+  change: StepChange,
+  { source, lagMs, usual }: ChangeProof,
+  context: FaultContext,
+  isHealthy: boolean,
+): Promise<Attempt> {
+  const read = async (): Promise<SourceResult & { said: string }> => {
+    const { result, say } = await ask('prove', change, context)
+    const judged = asProof(result, source, usual)
+    return { ...judged, said: say(judged.problem ?? 'still shows the change') }
+  }
+  const waiting = { lagMs, signal: context.signal }
+  // The action of a run that was killed may still be at work.
+  const before = await (context.unproven && !context.mayBeLate ? untilProofSays(true, read, waiting) : read())
+  // A node that is still recovering may lack the change only for now.
+  if (before.answer === false && !isHealthy)
+    return { proof: { proven: false, why: `${before.said}, but the cluster is not healthy` }, hasRun: false }
+  if (before.answer === false)
+    return { proof: { proven: true, evidence: `${before.said}, so \`undo\` did not run` }, hasRun: false }
+  const { result, hasRun, say } = await ask('undo', change, context)
+  const undone = say(result.problem ?? 'reported no error')
+  const after = hasRun ? await untilProofSays(false, read, waiting) : before
+  const isGone = after.answer === false && !result.output.isCutShort
+  return {
+    proof: isGone ? { proven: true, evidence: after.said } : { proven: false, why: `${undone}; ${after.said}` },
+    hasRun,
+  }
+}
+
+interface Asked {
+  result: SourceResult
+  /** it may have reached the product */
+  hasRun: boolean
+  /** Completes the sentence `` `undo` on node-1 … ``, without secrets. */
+  say(words?: string): string
+}
+
+/** Never rejects. */
+async function ask(called: 'undo' | 'prove', change: StepChange, { access, signal }: FaultContext): Promise<Asked> {
+  const { place, secrets, folder, proof } = change
+  const isAction = called === 'undo'
+  const { source: written, on } = proof && !isAction ? proof : { source: change.undo, on: change.on }
+  const { clientCommand } = written
   // `haywire heal` may be started in any folder.
   const isElsewhere = clientCommand !== undefined && folder !== folderOf(access.target)
   const source = {
-    ...change.undo,
-    ...(isElsewhere && { clientCommand: `cd ${quote(folder)} || exit\n${clientCommand}` }),
+    ...written,
+    ...(isElsewhere && { clientCommand: `cd ${quote(folder)} || exit 125\n${clientCommand}` }),
   }
+  const runsOn = on === 'primary' ? place.primary : on?.[0]
   const machine = runsOn ?? place.node
-  const say = (result: string): string =>
+  const say = (words = ''): string =>
     secrets.reduce(
       (rest, secret) => rest.replaceAll(secret, '…'),
-      `\`undo\`${machine ? ` on ${machine}` : ''} ${result}`,
+      `\`${called}\`${machine ? ` on ${machine}` : ''} ${words}`,
     )
   try {
-    const options = { access, signal, runsOn, called: 'undo', isAction: true, limitMs: actionLimitMs }
+    const acting = isAction && { isAction, hasProof: proof !== undefined, limitMs: actionLimitMs }
     const node = place.node ?? runsOn
-    const result = await readSource(source, { ...place, node, ...options })
+    const read = await readSource(source, { ...place, node, access, signal, runsOn, called, ...acting })
     const [own, primary] = [node, place.primary].map(name => (name ? machineNamed(name, access.target) : undefined))
-    const { answer, problem = '', output } = unlessRefused(result, source, { ...place, node: own, primary })
-    const success = source.expect ? `showed "${source.expect.join('", "')}"` : 'succeeded'
-    return {
-      proof: answer ? { proven: true, evidence: say(success) } : { proven: false, why: say(problem) },
-      hasRun: output.connection !== 'refused',
-    }
+    const result = proof ? read : unlessRefused(read, source, { ...place, node: own, primary })
+    return { result, hasRun: read.output.connection !== 'refused', say }
   } catch (error) {
     const hasRun = error instanceof AccessError && ['timeout', 'broken', 'host-changed'].includes(error.kind)
-    return { proof: { proven: false, why: say(`gave no answer (${messageOf(error)})`) }, hasRun }
+    return { result: unanswered(error), hasRun, say }
   }
 }

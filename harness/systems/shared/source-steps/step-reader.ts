@@ -3,7 +3,7 @@ import { secretsOf } from '../../../access/secrets.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import type { StepCluster } from '../../../scenario/source-steps.ts'
 import { unnoted } from '../../../scenario/steps/notes.ts'
-import { expectsText, readSource, saySource, type SourceResult } from '../../../source.ts'
+import { expectsText, readSource, saySource, type SourceOptions, type SourceResult } from '../../../source.ts'
 import type { Target, TargetNode } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import type { PollResult } from '../../../time/eventually.ts'
@@ -68,29 +68,28 @@ export class StepReader {
   }
 
   /** Never rejects: a node that cannot be asked gives no answer. */
-  async read(place: Place, signal: AbortSignal): Promise<Answer> {
+  async read(
+    place: Place,
+    signal: AbortSignal,
+    { runsOn, hasProof }: Pick<SourceOptions, 'runsOn' | 'hasProof'> = {},
+  ): Promise<Answer> {
     const result = await readSource(this.source, {
       ...place,
+      variables: this.variables,
+      ...(runsOn !== undefined && { node: place.node ?? runsOn, runsOn }),
       access: this.#parts.driver.cluster.access,
       called: 'the step',
       signal,
       isValue: this.#use === 'read',
-      ...(this.#use === 'run' && { isAction: true, limitMs: actionLimitMs }),
-    }).catch((error: unknown): SourceResult => {
-      return {
-        answer: null,
-        problem: `gave no answer (${messageOf(error)})`,
-        shown: '',
-        value: '',
-        output: { text: '' },
-      }
-    })
-    const verified = this.#unlessUnverified(result)
-    const judged = this.#use === 'run' ? unlessRefused(verified, this.source, place) : verified
-    return { ...judged, where: placeName(this.source, place), place }
+      ...(this.#use === 'run' && { isAction: true, hasProof, limitMs: actionLimitMs }),
+    }).catch(unanswered)
+    const verified = hasProof ? result : this.#unlessUnverified(result)
+    const judged = this.#use === 'run' && !hasProof ? unlessRefused(verified, this.source, place) : verified
+    const own = { ...place, variables: this.variables }
+    return { ...judged, where: runsOn ?? placeName(this.source, own), place: own }
   }
 
-  /** Unlike a fault, a step has no proof of what it did. So a console must show an expected text, or be silent. */
+  /** Without a proof of what it did, a console must show an expected text, or be silent. */
   #unlessUnverified(result: SourceResult): SourceResult {
     const { answer, output, shown } = result
     const isUnverified = answer && output.lacksExitCode && !expectsText(this.source) && shown.trim() !== ''
@@ -113,4 +112,9 @@ export class StepReader {
       return primaries.map(({ name }) => name)
     })
   }
+}
+
+/** The result of a source that could not be asked. */
+export function unanswered(error: unknown): SourceResult {
+  return { answer: null, problem: `gave no answer (${messageOf(error)})`, shown: '', value: '', output: { text: '' } }
 }

@@ -1,59 +1,13 @@
 // A step's `undo`, on two nodes that log their commands to one file.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { connectOwnSteps } from '../../../../app/scenario/own-steps.ts'
-import { Cluster } from '../../../../harness/cluster.ts'
 import { readHistory } from '../../../../harness/history/history.ts'
-import { healRun } from '../../../../harness/leases/heal.ts'
-import { Story } from '../../../../harness/scenario/steps/story.ts'
-import { withSources } from '../../../../harness/sources/with-sources.ts'
 import { stepChangeKind } from '../../../../harness/systems/shared/source-steps/step-change.ts'
 import { remainingChangesIn, changesToShow } from '../../../../reports/verdict/remaining-changes.ts'
-import { localShell } from '../../../local-shell.ts'
-import { MemoryCluster } from '../../../memory-cluster.ts'
-import { runFiles } from '../../../run-files.ts'
 import { until } from '../../../until-end.ts'
-import { viewOf } from '../../checks/literal.ts'
 import { faultContract } from '../../faults/contract.ts'
-import { trioWith } from '../generic/trio.ts'
-
-const target = trioWith('endpoints: { web: "http://127.0.0.1/" }', 'onNodes: { isPrimary: "true" }')
-
-/** n1 is the primary during the steps, and n2 afterwards. */
-function lab({ wasUnhealthy = false } = {}) {
-  const files = runFiles()
-  const path = join(files.folder, 'log')
-  const memory = new MemoryCluster({ root: localShell, target })
-  const access = Object.assign(memory, { readSource: withSources(memory).readSource })
-  const interrupt = new AbortController()
-  const person = async () => ({ outcome: 'pass', by: 'Ada', via: 'terminal' })
-  const story = new Story({
-    ...files,
-    scenario: 's',
-    evidenceDir: files.folder,
-    signal: interrupt.signal,
-    without: [],
-    person,
-  })
-  const session = { ...files, access, context: { target, seed: 1 } }
-  const steps = connectOwnSteps(story, session, { live: { read: () => viewOf({}) }, participants: [] })
-  const cluster = new Cluster(target, access, {})
-  const kinds = { 'step-change': stepChangeKind(async () => ({ primary: 'n2', wasUnhealthy })) }
-  return {
-    access,
-    files,
-    path,
-    story,
-    steps,
-    interrupt,
-    t: story.sourceSteps({ cluster, primary: async () => cluster.node('n1') }),
-    logs: (text: string) => `echo ${text} >> ${path}`,
-    log: () => (existsSync(path) ? readFileSync(path, 'utf8').trim().split('\n') : []),
-    heal: (by = 'guardian') => healRun({ ...files, access, kinds, by }),
-    remaining: () => remainingChangesIn(readHistory(join(files.folder, 'history.jsonl'))).map(({ why }) => why),
-  }
-}
+import { lab } from './step-lab.ts'
 
 faultContract({
   title: 'a command',

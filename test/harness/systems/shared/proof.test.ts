@@ -1,0 +1,243 @@
+// A step's `prove`: on nodes whose state is a file each, on a console that answers in Chinese, and on an API.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { readHistory } from '../../../../harness/history/history.ts'
+import { unprovenUndosIn } from '../../../../reports/verdict/remaining-changes.ts'
+import { portOf } from '../../probes/listening.ts'
+import { accessWith, consoleOf, startAppliance } from '../generic/appliances/appliance.ts'
+import { lab } from './step-lab.ts'
+
+const within = '1ms'
+
+describe('on a shell', () => {
+  function shell(options?: Parameters<typeof lab>[0]) {
+    const made = lab(options)
+    const file = `${made.path}.$HAYWIRE_NODE-$HAYWIRE_UNIQUE`
+    const [add, undo] = [`${made.logs('add')}; touch ${file}`, `${made.logs('delete')}; rm ${file}`]
+    return { ...made, file, add, proven: { undo, prove: `test -e ${file}`, within } }
+  }
+
+  test('a change is proven, undone, and proven to be gone', async () => {
+    const { t, add, proven, heal, log, remaining, events } = shell()
+    await t.run(`${add}; echo It already exists`, proven)
+    expect([(await heal()).left, log(), remaining()]).toEqual([[], ['add', 'delete'], []])
+    expect(events().at(-1)?.title).toMatch(/^Undone afterwards, as the proof shows: on n1/)
+    expect(unprovenUndosIn(events())).toEqual([])
+  })
+
+  test.for([
+    ['test $HAYWIRE_NODE = n2', 'n2 already shows the change, so nothing was done'],
+    ['exit 127', 'exited 127, so nothing was done'],
+    [{ command: 'exit 1', expect: 'monitor' }, 'exited 1, which is an error'],
+  ] as const)('if %j does not say no on each node, nothing runs', async ([prove, why]) => {
+    const { t, add, proven, heal, log, remaining, ended } = shell()
+    const result = await ended(t.run(add, { ...proven, prove, on: ['n1', 'n2'] }))
+    expect(result).toMatch(/^unknown/)
+    expect(result).toContain(why)
+    expect([(await heal()).left, log(), remaining()]).toEqual([[], [], []])
+  })
+
+  test('an effect may lag', async () => {
+    const { t, path, heal } = shell()
+    const lagging = `echo >> ${path}.reads; test $(wc -l < ${path}.reads) = 3`
+    await t.run('true', { undo: 'true', prove: lagging })
+    expect([(await heal()).left, readFileSync(`${path}.reads`, 'utf8').length]).toEqual([[], 5])
+  })
+
+  test.for([
+    ['exit 124', 'pass'],
+    ['exit 3', 'fail: n1 shows the change, but the action exited 3'],
+  ])('if the effect is there after `%s`, the undo runs', async ([end, result]) => {
+    const { t, add, proven, heal, log, remaining, ended } = shell()
+    expect((await ended(t.run(`${add}; ${end}`, proven))).slice(0, result.length)).toBe(result)
+    expect([(await heal()).left, log(), remaining()]).toEqual([[], ['add', 'delete'], []])
+  })
+
+  test('a value that the action must answer still counts', async () => {
+    const { t, add, proven, ended } = shell()
+    const action = { command: `${add}; echo '{"copies":1}'`, json: '$.copies', equals: '2' }
+    expect(await ended(t.run(action, proven))).toMatch(/^fail: n1 shows the change, but the action/)
+  })
+
+  test('an action without an effect fails, and is not undone: the proof may be about something else', async () => {
+    const { t, proven, heal, log, remaining, ended } = shell()
+    expect(await ended(t.run('echo Added', proven))).toBe('fail: n1 exited 1, after the action reported no error')
+    expect([(await heal()).left, log(), remaining()]).toEqual([[], [], ['uncertain']])
+  })
+
+  test('an effect that comes after the step has failed is undone', async () => {
+    const { t, add, proven, heal, log, remaining, ended } = shell()
+    expect(await ended(t.run('true', proven))).toMatch(/^fail/)
+    await t.run(add)
+    expect([(await heal()).left, log(), remaining()]).toEqual([[], ['add', 'delete'], ['no-undo']])
+  })
+
+  test('if the action breaks its proof, the step is inconclusive, and the undo runs', async () => {
+    const { t, add, file, proven, heal, log, ended } = shell()
+    expect(await ended(t.run(add, { ...proven, prove: `test -e ${file} && exit 127` }))).toMatch(/^unknown/)
+    expect([(await heal()).left, log()]).toEqual([[], ['add', 'delete']])
+  })
+
+  test('an undo without an effect is a remaining change', async () => {
+    const { t, add, proven, heal, remaining } = shell()
+    await t.run(add, { ...proven, undo: 'echo Deleted' })
+    expect((await heal()).left[0]).toContain('`undo` on n1 reported no error; `prove` on n1 still shows the change')
+    expect(remaining()).toEqual(['not-undone'])
+  })
+
+  test('a proof that fails in a new way does not prove the undo', async () => {
+    const { t, add, file, path, proven, heal } = shell()
+    await t.run(add, {
+      ...proven,
+      prove: `test -e ${path}.broken && exit 2; test -e ${file}`,
+      undo: `touch ${path}.broken`,
+    })
+    expect((await heal()).left[0]).toContain('exited 2, which is unlike its answer before the action')
+  })
+
+  test.for([
+    [true, [], 0],
+    [false, ['not-undone'], 1],
+  ] as const)('a change that is gone is not undone again (healthy: %s)', async ([recovers, listed, left]) => {
+    const { t, add, proven, heal, log, remaining } = shell({ recovers })
+    await t.run(add, proven)
+    await t.run(proven.undo)
+    expect([(await heal()).left.length, log()]).toEqual([left, ['add', 'delete']])
+    expect(remaining()).toEqual([...listed, 'no-undo'])
+  })
+
+  test('if the run is killed during the action, the guardian undoes what the proof shows', async () => {
+    const { t, add, proven, heal, log, files, path } = shell()
+    await t.run(`${add}; cp ${files.journal.path} ${path}.journal`, proven)
+    writeFileSync(files.journal.path, readFileSync(`${path}.journal`))
+    expect([(await heal()).left, log()]).toEqual([[], ['add', 'delete']])
+  })
+
+  test('the proof follows an undo to the new primary', async () => {
+    const { t, logs, log, path, heal } = shell()
+    const prove = `${logs('"$HAYWIRE_PRIMARY"')}; test -e ${path}.made`
+    await t.run(`touch ${path}.made`, { prove, undo: { command: `rm ${path}.made`, on: 'primary' } })
+    expect([(await heal()).left, log(), existsSync(`${path}.made`)]).toEqual([[], ['n1', 'n1', 'n2', 'n2'], false])
+  })
+
+  test('nothing is done if a remembered value would keep the undo from running', async () => {
+    const { t, add, log, remaining, ended } = shell()
+    await t.read('echo nightly 2', { name: 'name' })
+    expect(await ended(t.run(add, { undo: 'snapctl delete $HAYWIRE_VALUE_NAME' }))).toContain('`undo` could not run')
+    expect([log(), remaining()]).toEqual([[], []])
+  })
+})
+
+describe('on a console', () => {
+  const done = '命令执行完成'
+
+  async function gateway(users: string[], replies: Record<string, string> = {}) {
+    const appliance = await startAppliance(line => {
+      const [, verb, name = ''] = line.split(' ')
+      if (line === 'user list') return replies[line] ?? users.map(user => `用户: ${user}`).join('\n')
+      if (verb === 'add' && users.includes(name)) return `用户 ${name} 已存在，配置未修改。\n${done}。`
+      if (verb === 'add') users.push(name)
+      if (verb === 'delete') users.splice(users.indexOf(name), 1)
+      return replies[line] ?? `${done}。`
+    })
+    const access = accessWith([consoleOf(appliance), {}])
+    onTestFinished(() => access.close().then(appliance[Symbol.dispose]))
+    return { ...lab({ access }), received: appliance.received }
+  }
+
+  const proven = { on: 'a', undo: 'user delete monitor', prove: { command: 'user list', expect: 'monitor' }, within }
+
+  test.for([
+    [['admin', 'monitor'], 'unknown: could not check: a already shows the change, so nothing was done'],
+    [['admin'], 'pass: a showed "用户: monitor"'],
+  ] as const)('the accounts %j are the same afterwards', async ([before, result]) => {
+    const users = [...before]
+    const { t, ended, heal } = await gateway(users)
+    expect(await ended(t.run('user add monitor', proven))).toBe(result)
+    expect([(await heal()).left, users]).toEqual([[], before])
+  })
+
+  test.for(['Added\nAlarms that are already raised stay', 'Error: the peer did not answer', 'Job 12\n...55%...100%'])(
+    'the message %j decides nothing',
+    async message => {
+      const users = ['admin']
+      const { t, ended, heal } = await gateway(users, { 'user add monitor': message, 'user delete monitor': message })
+      expect(await ended(t.run('user add monitor\nexit', proven))).toMatch(/^pass/)
+      expect([(await heal()).left, users]).toEqual([[], ['admin']])
+    },
+  )
+
+  test('a script stops at a message that may be a refusal, and then does not pass', async () => {
+    const { t, ended, received } = await gateway(['admin'], { 'user add monitor': '权限不足' })
+    expect(await ended(t.run('user add monitor\nsave', proven))).toMatch(/^unknown: .*shows the change, but .*权限不足/)
+    expect(received).not.toContain('save')
+  })
+
+  test('an unknown error message does not prove the undo', async () => {
+    const replies = {}
+    const { t, heal } = await gateway(['admin'], replies)
+    await t.run('user add monitor', proven)
+    Object.assign(replies, { 'user list': '会话已过期' })
+    expect((await heal()).left[0]).toContain('is unlike its answer before the action')
+  })
+
+  test('without a proof, a commit may print its progress', async () => {
+    const { t, ended, received } = await gateway([], {
+      commit: 'Job 12 is in progress\n...55%\nCommitted successfully',
+    })
+    expect(await ended(t.run({ command: 'commit\nexit', expect: 'Committed successfully' }, { on: 'a' }))).toMatch(
+      /^pass/,
+    )
+    expect(received).toContain('exit')
+  })
+
+  test('without a proof, an undo is marked as unproven, and a skipped one is no pass', async () => {
+    const { t, ended, heal, events } = await gateway([], { 'alarms off': 'Done\nAlarms that are already raised stay' })
+    const undo = { command: 'user delete monitor', expect: done }
+    await t.run({ command: 'user add monitor', expect: done }, { on: 'a', undo })
+    expect(await ended(t.run({ command: 'alarms off', expect: 'Done' }, { on: 'a', undo }))).toMatch(
+      /^unknown: .*its undo does not run. Add `prove`/,
+    )
+    await heal()
+    expect(events().at(-1)?.title).toBe('Undone afterwards, unproven: on a: user delete monitor')
+    expect(unprovenUndosIn(events())[0]).toBe(
+      'the undo of "user add monitor" is unproven, because the step has no proof',
+    )
+  })
+})
+
+describe('on an API', () => {
+  async function api(statusOfMissing = 404) {
+    const snapshots = new Set(['/nightly'])
+    const server = createServer(({ method, url = '', headers }, answer) => {
+      if (url === '/login') return answer.end('{"id":"abc123","next":"nightly#2"}')
+      if (headers.authorization !== 'Bearer abc123') return answer.writeHead(401).end()
+      if (method !== 'GET') snapshots[method === 'PUT' ? 'add' : 'delete'](url)
+      return answer.writeHead(method !== 'GET' || snapshots.has(url) ? 200 : statusOfMissing).end('abc123')
+    })
+    const made = lab()
+    const origin = `http://127.0.0.1:${await portOf(server)}`
+    await made.t.read({ url: `${origin}/login`, extract: '"id":"(\\w+)"' }, { name: 'id', isToken: true })
+    await made.t.read({ url: `${origin}/login`, extract: '"next":"([^"]+)"' }, { name: 'name' })
+    const prove = { url: `${origin}/$HAYWIRE_VALUE_NAME`, headers: { Authorization: 'Bearer $HAYWIRE_VALUE_ID' } }
+    const create = () =>
+      made.t.run({ ...prove, method: 'PUT' }, { prove, undo: { ...prove, method: 'DELETE' }, within })
+    return { ...made, snapshots, create }
+  }
+
+  test('a remembered name and token reach the action, the proof and the undo, and the token is masked', async () => {
+    const { create, snapshots, heal, files } = await api()
+    await create()
+    expect([...snapshots]).toEqual(['/nightly', '/nightly%232'])
+    expect([(await heal()).left, [...snapshots]]).toEqual([[], ['/nightly']])
+    expect(JSON.stringify(readHistory(`${files.folder}/history.jsonl`))).not.toContain('abc123')
+    expect(files.journal.read().secrets).toContain('abc123')
+  })
+
+  test('an error of the server is not a no', async () => {
+    const { create, snapshots, ended } = await api(503)
+    expect(await ended(create())).toMatch(/^unknown: .*answered 503/)
+    expect([...snapshots]).toEqual(['/nightly'])
+  })
+})
