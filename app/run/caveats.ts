@@ -15,11 +15,18 @@ export function caveatsOf(view: ScenarioView): string[] {
     ...endpointCaveats(view).map(({ says, remedy }) => `${says} (${remedy})`),
     ...caveatsOfChecks(view),
     ...view.events.flatMap(event => (event.type === 'step' && event.isCaveat ? event.title : [])),
+    ...weakSteps(view),
     ...durability(view),
     ...startedByHaywire(view),
     ...ignoredRules(view),
     ...(view.begin?.lessEvidence ?? []).map(lacking => `less evidence: ${lacking}`),
   ]
+}
+
+/** A check is read several times, and its values change with the primary. The first note on each text is enough. */
+function weakSteps({ events }: ScenarioView): string[] {
+  const steps = events.flatMap(event => (event.type === 'step' && event.caveat ? event : []))
+  return [...Map.groupBy(steps, ({ expected }) => expected).values()].flatMap(([first]) => first?.caveat ?? [])
 }
 
 function durability({ run, events }: ScenarioView): string[] {

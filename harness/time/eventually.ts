@@ -13,6 +13,8 @@ export type PollResult<T> = {
   observed: string
   /** no later poll could make up for this one, so `eventually` fails now */
   final?: boolean
+  /** why a good result proves less than it seems to */
+  caveat?: string | undefined
 }
 
 export interface WaitOptions {

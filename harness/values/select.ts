@@ -8,7 +8,7 @@ import { selectFields } from './fields.ts'
 import { selectJson } from './json.ts'
 import { selectMetric } from './metrics.ts'
 import { doubted, sayText, type Readable, type Selection, type Value } from './selection.ts'
-import { textLayout } from './text/layout.ts'
+import { tablesByNumber, textLayout } from './text/layout.ts'
 import { selectXpath } from './xpath.ts'
 
 /** Without a selector, the values are the matches of `extract`, or else the lines. */
@@ -69,8 +69,11 @@ function bySelector(read: ExactRead, output: Readable): Selection {
   if (metric !== undefined) return selectMetric(metric, text)
   if (read.attribute !== undefined && !output.layout)
     return doubted(`showed text, which has no ${read.attribute}: ${sayText(text)}`)
-  const { tables, fields } = output.layout ?? textLayout(text, cell ? headingsOf(cell) : [])
-  return cell ? selectCells(read, tables, text) : selectFields(read, fields, text)
+  if (!cell) return selectFields(read, (output.layout ?? textLayout(text)).fields, text)
+  const headings = headingsOf(cell)
+  const tables =
+    output.layout?.tables ?? (headings.length > 0 ? textLayout(text, headings).tables : tablesByNumber(text))
+  return selectCells(read, tables, text)
 }
 
 function linesIn(text: string): Selection {

@@ -36,7 +36,7 @@ export function selectXpath(path: string, { text, markup }: Readable): Selection
   const prefixes = new Map(
     Array.from(text.matchAll(/\sxmlns:([\w.-]+)=["']([^"'<]*)/g), ([, name, uri]) => [name, uri]),
   )
-  const evaluate: Evaluate = one => evaluated(one, document, prefixes)
+  const evaluate: Evaluate = one => inSteps(one, document, prefixes)
   const items = evaluate(path)
   const values = items.map(item => valueOf(item, path))
   const [first] = items
@@ -49,6 +49,14 @@ export function selectXpath(path: string, { text, markup }: Readable): Selection
   if (inner !== path && xpathMistake(inner) === undefined && evaluate(inner).length > 0) return { values }
   const nothing = findNothing(inner)
   return nothing.doubt !== undefined || first === '' ? nothing : { values }
+}
+
+/** The library sorts the nodes after each `/`, in a time that grows with their square. After `!`, it does not. */
+function inSteps(path: string, document: Document, prefixes: Map<unknown, string | undefined>): Item[] {
+  const steps = stepsOf(path)?.map(({ written }) =>
+    written.replace(/^\/\//, 'descendant-or-self::node() ! ').replace(/^\//, ''),
+  )
+  return steps ? [...new Set(evaluated(steps.join(' ! '), document, prefixes))] : evaluated(path, document, prefixes)
 }
 
 function evaluated(path: string, document: Document, prefixes: Map<unknown, string | undefined>): Item[] {
@@ -149,8 +157,8 @@ function gapIn(path: string, evaluate: Evaluate): string | undefined {
   const last = steps.findLastIndex(({ bare, written }) => bare !== written || /^\/\/|\*|::/.test(bare))
   for (let at = Math.max(last, 0) + 1; at < steps.length; at += 1) {
     const rest = joined(steps.slice(at)).slice(1)
-    const [lacking = [], having = []] = [`not(${rest})`, rest].map(
-      test => evaluate(`${joined(steps.slice(0, at))}[${test}]`) as Element[],
+    const [lacking = [], having = []] = ['empty', 'exists'].map(
+      test => evaluate(`${joined(steps.slice(0, at))}[${test}(${rest.replaceAll('/', ' ! ')})]`) as Element[],
     )
     // In another parent, an element of the same name may be something else, with other attributes.
     const parents = new Set(having.map(({ parentNode }) => parentNode?.nodeName))

@@ -22,7 +22,10 @@ import { Steps } from '../../catalogue/test-plan/perform.ts'
 import type { Step } from '../../catalogue/test-plan/schema.ts'
 import { asUnfit, ExitError } from '../../exit.ts'
 import { TrialStory } from './story.ts'
-import type { Result, Trial } from './trial.ts'
+import { sourceOf, type Result, type Trial } from './trial.ts'
+import { listingOf } from './values.ts'
+import { nodeOf } from '../../../harness/own-commands.ts'
+import { isExact } from '../../../harness/values/exact-read.ts'
 
 const withoutFaults = { disruption: { failure: 'none' } } as const
 
@@ -58,7 +61,10 @@ export async function performTrials(
         )
         const name = trial.step.remember?.toLowerCase()
         if (name !== undefined) unread[(result.holdsNow ?? result.answer === 'yes') ? 'delete' : 'add'](name)
-        found(masked(result, redactorFor([target, chain])))
+        // A plan has too many outputs, an exact read that holds needs no help, and a confidential one shows nothing.
+        const source = trial.case === undefined && result.outputs.length > 0 ? sourceOf(trial.step, target) : undefined
+        const listing = source && !(isExact(source) && result.answer === 'yes') && story.list?.(source)
+        found(masked({ ...result, ...listing }, redactorFor([target, chain])))
       }
     })
     // A product may look for its primary before the first step.
@@ -89,6 +95,7 @@ async function resultOf(trial: Trial, story: TrialStory, take: () => Promise<unk
   const { step, skipped, notJudged: doubt, faults: _, ...named } = trial
   story.seen = { outputs: [], pages: [] }
   story.reads = { asked: 0, answered: 0 }
+  story.caveat = story.list = undefined
   const answer = await take().then(
     () => 'yes' as const,
     (error: unknown) => {
@@ -105,6 +112,7 @@ async function resultOf(trial: Trial, story: TrialStory, take: () => Promise<unk
   const notJudged = step.do && answer !== 'yes' ? undefined : doubt
   const notes = [
     notJudged,
+    story.caveat,
     step.within && answer !== 'yes' && `it was read once; a run waits up to ${step.within}`,
     step.for && `it was read once; in a run it must hold for ${step.for}`,
   ].flatMap(note => note || [])
@@ -123,12 +131,13 @@ async function resultOf(trial: Trial, story: TrialStory, take: () => Promise<unk
 /** The outputs are masked already. */
 function masked(result: Result, redacted: (text: string) => string): Result {
   const safe = (text: string): string => withoutSecrets(redacted(text))
-  const { title, expected, observed, pages } = result
+  const { title, expected, observed, pages, values } = result
   return {
     ...result,
     title: safe(title),
     ...(expected && { expected: safe(expected) }),
     ...(observed && { observed: safe(observed) }),
+    ...(values && { values: values.filter(({ place, check }) => redacted(place + check) === place + check) }),
     pages: pages.map(({ node, controls }) => ({
       node,
       controls: controls.map(({ kind, name, value }) => ({
@@ -149,6 +158,11 @@ function notingReads(access: Access, story: TrialStory): Access {
       const result = await readSource(source, { ...options, access })
       if (result.answer !== null) story.reads.answered += 1
       const [{ controls }, { node }] = [result.output, options]
+      const place = {
+        node: typeof node === 'string' ? nodeOf(access.target, node) : node,
+        variables: options.variables,
+      }
+      story.list ??= written => listingOf(written, result, place)
       if (controls) story.seen.pages.push({ node: typeof node === 'object' ? node.name : node, controls })
       return result
     },

@@ -1,4 +1,4 @@
-// What `haywire try` prints: the lines that were read, a page's fields and buttons, and then the answer.
+// What `haywire try` prints: the lines that were read, a page's fields and buttons, the values, and then the answer.
 import { answerOf, type Result, type ShownOutput } from './trial.ts'
 
 const inWords = { yes: 'yes', no: 'no', unknown: 'unknown', 'not-judged': 'not judged', skipped: 'skipped' }
@@ -9,6 +9,7 @@ export function describeResult(result: Result): string {
   const details = [
     ...outputs.flatMap(linesOf),
     ...pages.flatMap(controlsOf),
+    ...valuesOf(result),
     `${inWords[answer].toUpperCase()}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`,
     ...(expected ? [`  expected  ${expected}`] : []),
     ...(observed ? [`  observed  ${observed}`] : []),
@@ -31,6 +32,15 @@ function linesOf({ title, lines, judgedLines, screenshot }: ShownOutput): string
     title,
     ...lines.map((line, index) => `  ${judged.has(index + 1) ? '>' : ' '} | ${line}`.trimEnd()),
     ...(screenshot ? [`  screenshot  ${screenshot}`] : []),
+  ]
+}
+
+function valuesOf({ values = [], furtherValues }: Result): string[] {
+  if (values.length === 0) return []
+  return [
+    'values, each with its check',
+    ...values.flatMap(({ place, value, check }) => [`  ${place}: ${value}`.trimEnd(), `      ${check}`]),
+    ...(furtherValues ? [`  and ${furtherValues} more: narrow the list with \`only\` or \`expect\``] : []),
   ]
 }
 

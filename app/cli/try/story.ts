@@ -8,12 +8,17 @@ import { Story, type Expectation } from '../../../harness/scenario/steps/story.t
 import { messageOf, textOf } from '../../../harness/text/error-text.ts'
 import { startClock } from '../../../harness/time/clock.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
-import type { Result, ShownOutput } from './trial.ts'
+import type { Listing, Result, ShownOutput } from './trial.ts'
+import type { Source } from '../../../harness/target/keys/source.ts'
 
 type Seen = Pick<Result, 'expected' | 'observed' | 'outputs' | 'pages'>
 
 export class TrialStory extends Story {
   seen: Seen = { outputs: [], pages: [] }
+  /** why the current step's yes proves less than it seems to */
+  caveat: string | undefined
+  /** lists the values of its first output */
+  list: ((written: Source) => Listing) | undefined
   /** how many sources the current step has read, and how many of them have answered */
   reads = { asked: 0, answered: 0 }
   readonly #folder: string
@@ -32,6 +37,7 @@ export class TrialStory extends Story {
     const look: Expectation<T>['look'] = async signal => {
       const poll = taker.during(() => expectation.look(signal))
       seen.observed = await poll.then(({ observed }) => observed, textOf)
+      this.caveat = (await poll).caveat
       return poll
     }
     try {

@@ -24,7 +24,7 @@ export interface Trial {
 export type Answer = 'yes' | 'no' | 'unknown'
 
 /** All its texts are without secrets. */
-export interface Result extends Pick<Trial, 'title' | 'case' | 'number'> {
+export interface Result extends Pick<Trial, 'title' | 'case' | 'number'>, Partial<Listing> {
   answer: Answer | 'not-judged' | 'skipped'
   /** if it is not judged: whether it holds on the cluster as it is */
   holdsNow?: boolean
@@ -33,6 +33,13 @@ export interface Result extends Pick<Trial, 'title' | 'case' | 'number'> {
   notes: string[]
   outputs: ShownOutput[]
   pages: { node?: string | undefined; controls: NonNullable<Output['controls']> }[]
+}
+
+/** The values of a step's first output. */
+export interface Listing {
+  values: { place: string; value: string; check: string }[]
+  /** how many more it has */
+  furtherValues: number
 }
 
 export interface ShownOutput {

@@ -21,12 +21,13 @@ import { aliasesOf, textKindsOf } from '../../input/schema-facts.ts'
 import { parseSource, type YamlSource } from '../../input/source.ts'
 import { rehearse } from './perform.ts'
 import { checksOf, isForFaults, sourceOf, type Trial } from './trial.ts'
+import { uncompared } from '../../../harness/target/keys/exact-read.ts'
 
 const stepSchema = testPlanSchema.shape.cases.element.shape.steps.unwrap().element
 
 /** A misspelt key must be refused, and never be sent as a command. */
 const looksLikeYaml =
-  /^(?:[{｛#%•–-]|\[\s*\{|```|["'“‘]?\w+["'”’]?\s*[:：])|[\n{,] *(?:command|page|url|expect|absent): /
+  /^(?:[{｛#%•–-]|\[\s*\{|```|["'“‘]?\w+["'”’]?\s*[:：])|[\n{,] *(?:command|page|url|expect|absent|equals): /
 
 /** Throws ExitError 2. */
 export async function typedTrial(typed: string, target: Target, on: string[]): Promise<Trial> {
@@ -87,6 +88,8 @@ function trialOfSource({ on: own, ...source }: NamedCheck, target: Target, asked
   const where = on.length > 0 && { on }
   const machines = on.flatMap(name => nodeOf(target, name) ?? target.nodes)
   const needsText = source.page ? !source.module : machines.some(node => goesToConsole(source, target, node))
+  if (uncompared(source).length > 0)
+    return { step: { remember: 'value', from: source, ...where }, notJudged: 'it has no `equals`' }
   // A `check` refuses such a source, but the user has to see the output to know what to expect.
   return needsText && !expectsText(source) && !source.absent
     ? { step: { do: source, ...where }, notJudged: 'it has no `expect`' }

@@ -149,6 +149,7 @@ const commandCost = z.strictObject({
     })
     .optional()
     .describe('Only for a command that the sampler runs.'),
+  ambiguity: z.string().optional().describe('Why its text match may hold on the wrong value.'),
   fromHost: z.literal(true).optional().describe('The test host asks, so the CPU time is unknown.'),
 })
 export type Calibration = ObjectOf<typeof commandCost>

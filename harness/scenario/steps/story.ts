@@ -213,6 +213,7 @@ export class Story {
     this.#unsettled.add(title)
     using taker = new NoteTaker()
     let productError = false
+    let caveat: string | undefined
     const observe = async (signal: AbortSignal): Promise<PollResult<T>> => {
       const result = await taker
         .during(async () => expectation.look(signal))
@@ -223,6 +224,7 @@ export class Story {
       const mistake = mistakeInPoll(result)
       // It says nothing about the cluster.
       if (mistake) throw new AccessError('broken', mistake)
+      caveat = result.caveat
       return result
     }
     const end = async (outcome: Outcome, observed: string, wait?: NotObserved): Promise<void> => {
@@ -236,6 +238,7 @@ export class Story {
         ...(seenLast === undefined ? {} : { seenLast }),
         ...(outcome === 'unknown' && { productError }),
         ...(outcome === 'unknown' && wait?.blind?.name === 'UnclearAnswer' && { unclear: true }),
+        ...(outcome === 'pass' && caveat && { caveat }),
         ...(wait?.unseen ? { unseen: true } : {}),
         evidence,
       })

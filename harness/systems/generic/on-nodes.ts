@@ -35,6 +35,8 @@ export interface Ran {
   stderr: string
   /** why a source other than a shell command did not say yes */
   problem?: string
+  /** why its yes may rest on the wrong value */
+  ambiguity?(): string | undefined
 }
 
 /** The same, with how each command that failed ended, if it printed something or did not run to its end. */

@@ -34,9 +34,9 @@ export async function lookAtCheck(
   }
   const { redacted } = sources
   const answers = await answersAt(name, check, { places, sources }, signal)
-  const { satisfied, observed } = await noteAnswers(check, answers, { titleAt: where => `${name}: ${where}`, redacted })
+  const { observed, ...result } = await noteAnswers(check, answers, { titleAt: where => `${name}: ${where}`, redacted })
   const primary = places[0]?.primary
-  return { value: undefined, satisfied, observed: `${observed}${primary ? `, while ${primary.name} is primary` : ''}` }
+  return { ...result, value: undefined, observed: `${observed}${primary ? `, while ${primary.name} is primary` : ''}` }
 }
 
 export function answersAt(

@@ -58,11 +58,12 @@ function tryCheck(name: string, check: NamedCheck): Trial {
       signal,
     )
     if (mustHold && !result.satisfied) throw new Error(withOutput(result.observed, output))
-    if (mustHold) return withOutput(result.observed, output)
-    if (momentsOf(check).length === 0) return withOutput(`only checked by steps; now: ${result.observed}`, output)
+    const now = result.observed + (result.caveat ? `\nnote: ${result.caveat}` : '')
+    if (mustHold) return withOutput(now, output)
+    if (momentsOf(check).length === 0) return withOutput(`only checked by steps; now: ${now}`, output)
     if (result.satisfied && !momentsOf(check).includes('during'))
       throw new Error(withOutput('it holds on the healthy cluster too, so it cannot show a loss of quorum', output))
-    return withOutput(`only checked during faults; now: ${result.observed}`, output)
+    return withOutput(`only checked during faults; now: ${now}`, output)
   })
 }
 

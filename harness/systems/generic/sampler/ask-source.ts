@@ -15,6 +15,7 @@ import { selected, type Judging } from '../../../sources/conditions.ts'
 import { withStrictScript } from '../../../sources/read-command.ts'
 import { wantsMarkup } from '../../../sources/read-url.ts'
 import { isExact } from '../../../values/exact-read.ts'
+import { ambiguityIn } from '../../../sources/ambiguity.ts'
 
 /** The reads of one sample of one node. Questions that differ only in what they look for share a read. */
 export type Reads = Map<string, Promise<SourceResult>>
@@ -55,7 +56,13 @@ export async function askSource(access: Access, node: string, source: Source, as
   if (answer) {
     const upstream = (): string =>
       said.exact ? upstreamIn(said.exact.values) : (valueIn(source, selected(read.text, source, judging)) ?? '')
-    return { code: codes.yes, stdout: about === 'upstream' ? redacted(upstream()) : '', stderr: '' }
+    if (about === 'upstream') return { code: codes.yes, stdout: redacted(upstream()), stderr: '' }
+    return {
+      code: codes.yes,
+      stdout: '',
+      stderr: '',
+      ambiguity: () => ambiguityIn(source, output, judging.place, redacted),
+    }
   }
   const unanswered = read.isRejected ? codes.rejected : read.timedOut ? codes.timedOut : codes.unknown
   const code = answer === null ? unanswered : about === 'upstream' ? codes.failed : codes.no

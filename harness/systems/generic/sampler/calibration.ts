@@ -90,7 +90,8 @@ function problemsIn(measured: Measurement[]): string[] {
   )
 }
 
-function calibrationOf({ key, node, probe, runs, cpuMs, tookMs, ask }: Measurement, all: Measurement[]): Calibration {
+function calibrationOf(measured: Measurement, all: Measurement[]): Calibration {
+  const { key, node, probe, runs, cpuMs, tookMs, ask, ambiguity } = measured
   const together = all.filter(other => other.node === node && (ask ? other.ask : other.probe === probe))
   const sum = (part: keyof Cost): number => together.reduce((total, other) => total + other[part], 0)
   const sampled = probe && paceFor(probe, { cpuMs: sum('cpuMs'), tookMs: sum('tookMs') })
@@ -102,6 +103,7 @@ function calibrationOf({ key, node, probe, runs, cpuMs, tookMs, ask }: Measureme
     tookMs: ask ? sum('tookMs') : tookMs,
     ...(ask && { fromHost: true }),
     ...(sampled && { sampled }),
+    ...(ambiguity && { ambiguity }),
   }
 }
 

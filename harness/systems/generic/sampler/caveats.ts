@@ -21,10 +21,14 @@ export function costCaveats(byNode: Calibration[][]): string[] {
   ]
 }
 
+/** About the sources that the test host asks in place of the sampler. */
 export function remoteCaveats(byNode: Calibration[][]): string[] {
   const everyMs = rolePeriodMs(byNode.flat().filter(({ fromHost }) => fromHost))
-  if (everyMs === 0) return []
+  const byKey = new Map(byNode.flat().flatMap(({ key, ambiguity }) => (ambiguity ? [[key, ambiguity]] : [])))
+  const ambiguities = Array.from(byKey, ([key, ambiguity]) => `${key}: ${ambiguity}`)
+  if (everyMs === 0) return ambiguities
   return [
+    ...ambiguities,
     `less evidence: roles are asked from the test host, about every ${Math.ceil(everyMs / 1000)} s, ` +
       'so a shorter split brain can be missed, and the role of an unreachable node is unknown',
   ]

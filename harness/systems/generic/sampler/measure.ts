@@ -17,6 +17,8 @@ export interface Measurement extends RepeatedCommand, Cost {
   succeeds: boolean
   /** why no verdict may rest on this command */
   problem?: string
+  /** why its answer may rest on the wrong value */
+  ambiguity?: string | undefined
 }
 
 const thisHost = 'this host'
@@ -53,6 +55,7 @@ export async function measureCommand(
     cpuMs: mean('cpuMs'),
     tookMs: mean('tookMs'),
     ...(problem && { problem }),
+    ambiguity: runs[0]?.ambiguity?.(),
   }
 }
 

@@ -1,0 +1,66 @@
+// Notices that a text match may hold on the wrong value, and offers the exact check. It changes no answer.
+import type { Output } from '../source-result.ts'
+import { hasWords, inOneLine } from '../text/words.ts'
+import { sayValues } from '../values/compare.ts'
+import { isExact } from '../values/exact-read.ts'
+import { offersIn, sayKeys, type Offer } from '../values/offers.ts'
+import { secretsIn } from '../values/secrets.ts'
+import type { Source } from './keys.ts'
+import { filledIn, lineFilter, type Place } from './placeholders.ts'
+import { quoted } from './text.ts'
+import { withoutSecrets } from '../text/secrets-in-text.ts'
+
+export function ambiguityIn(
+  source: Source,
+  output: Output,
+  place: Place,
+  redacted: (text: string) => string,
+): string | undefined {
+  if (!source.expect || source.extract !== undefined || isExact(source)) return undefined
+  const isKept = lineFilter(source, place)
+  const isSecret = secretsIn(output)
+  const all = offersIn(output)
+  const judged = all.filter(({ value }) => value.lines?.some(isKept) ?? true)
+  for (const written of source.expect) {
+    const words = inOneLine(filledIn(written, place))
+    const has = (offer: Offer): boolean =>
+      spellingsOf(offer).some(text => text.includes(words) && hasWords(text, words))
+    const hits = judged.filter(has)
+    const why = hits.some(({ value }) => isSecret(value)) ? undefined : whyAmbiguous(words, { hits, judged, all }, has)
+    if (!why) continue
+    const checks = why.meant.flatMap(offer => {
+      const selector = offer.selector(source.only)
+      const equals = !has(offer) || offer.value.text === words ? written : offer.value.text
+      return selector ? `\`${sayKeys({ ...selector, equals })}\`` : []
+    })
+    const offer = checks.length > 0 ? `write ${checks.join(' or ')}` : '`haywire try` lists the values'
+    return withoutSecrets(
+      redacted(`the text match ${quoted(words)} is ambiguous: ${why.said}. For an exact read, ${offer}`),
+    )
+  }
+  return undefined
+}
+
+function spellingsOf({ value: { label, text } }: Offer): string[] {
+  return [text, `${label}: ${text}`].map(inOneLine)
+}
+
+/** `meant` are the values that the user may have had in mind. */
+function whyAmbiguous(
+  words: string,
+  { hits, judged, all }: Record<'hits' | 'judged' | 'all', Offer[]>,
+  has: (offer: Offer) => boolean,
+): { said: string; meant: Offer[] } | undefined {
+  const [hit, second] = hits.filter(({ value }) => !hasWords(value.label, words))
+  if (!hit) return undefined
+  const say = (...offers: Offer[]): string => sayValues(offers.map(({ value }) => value))
+  const { label, lines, text } = hit.value
+  if (second) return { said: `it is in ${say(...hits)}`, meant: second.value.label === label ? [hit] : [hit, second] }
+  const elsewhere = hit.table && all.find(one => one.table === hit.table && one.value.label !== label && has(one))
+  const beside = judged.find(({ value }) => value.lines === lines && value.label === elsewhere?.value.label)
+  if (beside) return { said: `it is in two columns, and the row has ${say(hit, beside)}`, meant: [beside, hit] }
+  const lacking = judged.filter(one => one !== hit && one.table === hit.table && one.value.label === label)
+  if (lacking.length > 0) return { said: `it is in ${say(hit)}, but not in ${say(...lacking)}`, meant: [hit] }
+  const isWhole = spellingsOf(hit).some(one => one === words) || text.includes('\n')
+  return isWhole ? undefined : { said: `it is only a part of ${say(hit)}`, meant: [hit] }
+}
