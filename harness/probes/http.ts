@@ -1,4 +1,5 @@
 // Probes an endpoint over HTTP: whether it answers, which server does, and whether its certificate is valid.
+import { readableOf } from '../access/http/html-layout.ts'
 import { Agent as HttpAgent, type IncomingHttpHeaders } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
 import { tlsContext } from '../access/http/tls-context.ts'
@@ -97,7 +98,7 @@ function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Re
         hasExpectedBody(body, expect, `${port} ${path}`, response.headers['content-type'])
       if (!next) {
         const value = answerIn(http, { status, body, host }, hasExpected)
-        const wrong = isServed(value) ? wrongValueIn({ text: body }, http.exact) : undefined
+        const wrong = isServed(value) && http.exact ? wrongValueIn(readableOf(response), http.exact) : undefined
         return { value: wrong === undefined ? value : { ...value, wrong: `${status} ${wrong}` } }
       }
       if (redirects === mostRedirects) return { value: { status, server: null, wrong: `${status} in a redirect loop` } }

@@ -9,6 +9,7 @@ import type { Place } from './placeholders.ts'
 import { httpAt } from '../probes/written-request.ts'
 import { jumpHostOf } from '../probes/endpoint-route.ts'
 import { hostAndPortOf } from '../endpoints/addresses.ts'
+import { htmlLayout } from '../access/http/html-layout.ts'
 import { hasMarkup, htmlText, isHtml } from '../access/http/html-text.ts'
 import { metaVersionsIn } from '../access/http/meta-versions.ts'
 
@@ -40,11 +41,13 @@ export async function readUrl(
   const { status, body, headers } = response
   const isGood = (status >= 200 && status < 300) || acceptStatus.includes(status)
   const isLogin = body.match(/<input\b[^<>]*\btype=["']?password/gi)?.length === 1 && loginWords.test(body)
-  const shown = isHtml(body, headers['content-type']) && !wantsMarkup(source) ? htmlText(body) : { text: body }
+  const isPage = isHtml(body, headers['content-type'])
+  const shown = isPage && !wantsMarkup(source) ? htmlText(body) : { text: body }
   return {
     ...shown,
     ...(shown.text !== body && { versions: metaVersionsIn(body) }),
     status,
+    ...(isPage && { layout: htmlLayout(body), markup: body }),
     ...(isLogin && { loginPage: shown.text }),
     ...(isGood ? {} : { failure: `answered ${status}`, ...failedBy(`http ${status}`) }),
   }

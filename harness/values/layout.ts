@@ -38,6 +38,10 @@ export interface Cell {
   text: string
   /** why the text may be cut, or belong to another cell; it completes the sentence `the value …` */
   doubt?: string
+  /** on a page: it shows only an icon or a colour, so its empty text says nothing */
+  isPicture?: boolean
+  /** on a page: it has a secret, so no message may show its text or titles */
+  isSecret?: boolean
   /** on a page: the tooltips and accessible names of the cell and of what it contains */
   titles?: string[]
   /** on a page: the CSS classes of the cell and of what it contains */

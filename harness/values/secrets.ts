@@ -7,6 +7,7 @@ import type { Value } from './selection.ts'
 export function secretsIn({ text, masked = text }: { text: string; masked?: string }): (value: Value) => boolean {
   let forms: { plain: string; safe: string } | undefined
   return value => {
+    if (value.isSecret) return true
     forms ??= { plain: inOneLine(text), safe: inOneLine(withoutSecrets(masked)) }
     const [own, labelled] = [inOneLine(value.text), `${value.label}: x`]
     const { plain, safe } = forms

@@ -25,6 +25,8 @@ export interface Value {
   classes?: string[]
   /** the lines of the output that show it */
   lines?: string[]
+  /** the page masks it */
+  isSecret?: boolean | undefined
   /** why it may be misread; it completes the sentence `the value …` */
   doubt?: string | undefined
 }

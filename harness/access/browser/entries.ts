@@ -6,11 +6,14 @@ import type { Display } from './display/display.ts'
 import { elementOf } from './display/parts.ts'
 import { tableOf } from './display/pieces.ts'
 import { selectsRow } from './display/text.ts'
+import { showsOption } from './drop-down.ts'
 
 interface Entry {
   wanted: Wanted
   ref: string | undefined
   value: string | boolean
+  /** it was chosen from a drop-down list that a script draws */
+  isOption: boolean
 }
 
 export class Entries {
@@ -20,11 +23,11 @@ export class Entries {
     return this.#all.length === 0
   }
 
-  add(wanted: Wanted, control: Control | undefined, value: Entry['value']): void {
+  add(wanted: Wanted, control: Control | undefined, value: Entry['value'], { isOption = false } = {}): void {
     const ref = control?.part.ref
     const isOther = (one: Entry): boolean =>
       one.ref !== ref && (one.wanted.action !== wanted.action || String(one.wanted.name) !== String(wanted.name))
-    this.#all = [...this.#all.filter(isOther), { wanted, ref, value }]
+    this.#all = [...this.#all.filter(isOther), { wanted, ref, value, isOption }]
   }
 
   clear(): void {
@@ -33,21 +36,23 @@ export class Entries {
 
   /** Whether the control looks like a suggestion for the text that was typed last. */
   suggests(control: Control | undefined): boolean {
-    const typed = this.#all.at(-1)?.value
+    const { value: typed, isOption } = this.#all.at(-1) ?? {}
     const name = control?.names[0]?.toLowerCase() ?? ''
-    return typeof typed === 'string' && typed !== '' && name.includes(typed.toLowerCase())
+    return !isOption && typeof typed === 'string' && typed !== '' && name.includes(typed.toLowerCase())
   }
 
   /** Throws if a field that is still displayed has changed. No message has a value, which may be part of a secret. */
   async verify(display: Display, toClick?: Control): Promise<void> {
     const entries = this.#all.filter(({ wanted }) => !forAll.test(String(wanted.name)))
     const ticked: Control[] = []
-    for (const { wanted, ref, value } of entries) {
+    for (const { wanted, ref, value, isOption } of entries) {
       // The page may have been drawn again.
       const found = matching(wanted, display)
       const control = found.length === 1 ? found[0] : display.controls.find(({ part }) => part.ref === ref)
       if (!control) continue
-      const change = await changeOf(control, value, JSON.stringify(nameOf(control, display)))
+      const name = JSON.stringify(nameOf(control, display))
+      if (isOption && !showsOption(control.part, String(value), display)) throw new Error(`the page reset ${name}`)
+      const change = isOption ? undefined : await changeOf(control, value, name)
       if (change) throw new Error(`the page ${change}`)
       if (value === true) ticked.push(control)
     }

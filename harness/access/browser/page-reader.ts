@@ -13,7 +13,14 @@ import { maskedTextOf } from './display/text.ts'
 import { click, enterValue, leaveField, NotDone, submitsOnEnter, type Found, type Limits } from './operate.ts'
 import { elementOf } from './display/parts.ts'
 import { messageOf } from '../../text/error-text.ts'
+import { chooseOption, isDropDown } from './drop-down.ts'
 import { Entries } from './entries.ts'
+
+interface FillOptions {
+  enter?: boolean
+  /** a later click chooses among the options that the text has left */
+  onlyTypes?: boolean
+}
 
 export class PageReader {
   readonly #page: Page
@@ -76,11 +83,22 @@ export class PageReader {
   }
 
   /** Fills in the one field, or selects from the one list, that has this label. Optionally presses Enter. */
-  async fill(label: TextPattern, value: string, signal: AbortSignal, { enter = false } = {}): Promise<void> {
+  async fill(label: TextPattern, value: string, signal: AbortSignal, options: FillOptions = {}): Promise<void> {
+    const { enter = false, onlyTypes = enter } = options
     const wanted: Wanted = { action: 'fill', name: label }
     await this.#actOn(
       wanted,
       async (found, limits) => {
+        if (found.control && isDropDown(found.control, onlyTypes)) {
+          const isShown = await chooseOption(found.control, value, {
+            limits,
+            look: () => this.untilDisplayed('the page can be read', () => true, signal),
+            answered: act => this.awaitingAnswers(act, signal),
+            press: act => this.#pressing(act, signal),
+          })
+          if (isShown) this.#entries.add(wanted, found.control, value, { isOption: true })
+          return
+        }
         await this.awaitingAnswers(() => enterValue(found.element, value, limits), signal)
         if (found.control?.part.role === 'list') this.#presses += 1
         this.#entries.add(wanted, found.control, value)

@@ -31,9 +31,24 @@ export function hasMarkup(written: string): boolean {
 const [cellMark, lineMark, entryMark] = ['\uFDD0', '\uFDD1', '\uFDD2']
 
 export function htmlText(html: string): HtmlText {
+  const lines = placedLinesOf(html).flatMap(one => one.lines)
+  return { text: lines.join('\n'), unchecked: lines.flatMap(uncheckedIn) }
+}
+
+export function isInline(name: string): boolean {
+  return joining.has(name) || spacing.has(name)
+}
+
+/** The lines of each paragraph or row, with its place in the HTML. */
+export function placedLinesOf(html: string): { start: number; lines: string[] }[] {
   const open: { isHidden: boolean; isInRow: boolean; keepsLines: boolean; isClickable: boolean }[] = []
   let text = ''
+  const starts = [0]
   let list: List | undefined
+  const add = (part: string): void => {
+    text += part
+    for (const _ of part.matchAll(/\n/g)) starts.push(parser.startIndex)
+  }
   const border = (name: string): string => {
     if (joining.has(name)) return ''
     if (name === 'td' || name === 'th') return cellMark
@@ -41,7 +56,7 @@ export function htmlText(html: string): HtmlText {
     if (name === 'tr' || !open.at(-1)?.isInRow) return '\n'
     return name === 'li' ? entryMark : lineMark
   }
-  new Parser({
+  const parser: Parser = new Parser({
     onopentag(name, attributes) {
       const { isHidden = false, isInRow = false, keepsLines = false, isClickable = false } = open.at(-1) ?? {}
       const own = {
@@ -54,7 +69,7 @@ export function htmlText(html: string): HtmlText {
       else if (!own.isHidden && !list) {
         // In a table, a cross may be the value of any column.
         const isCross = !own.isClickable && !isInRow && isCrossIcon(`${attributes.class} ${attributes.src}`)
-        text += border(name) + (shownBy(name, attributes) || (isCross ? ' ✘ ' : ''))
+        add(border(name) + (shownBy(name, attributes) || (isCross ? ' ✘ ' : '')))
         if (name === 'select') list = { options: [], attributes }
       }
       open.push(own)
@@ -63,30 +78,30 @@ export function htmlText(html: string): HtmlText {
       const { isHidden, keepsLines } = open.at(-1) ?? {}
       const option = list?.options.at(-1)
       if (option) option.text += part
-      else if (!isHidden) text += keepsLines ? part : part.replaceAll(/\s+/g, ' ')
+      else if (!isHidden) add(keepsLines ? part : part.replaceAll(/\s+/g, ' '))
     },
     onclosetag(name) {
       if (name === 'select' && list) {
-        text += selectedIn(list)
+        add(selectedIn(list))
         list = undefined
       }
-      if (!open.pop()?.isHidden && !list) text += border(name)
+      if (!open.pop()?.isHidden && !list) add(border(name))
     },
-  }).end(html)
-  const lines = text
-    .split('\n')
-    .flatMap(divided)
-    .flatMap(line => line.replaceAll(/ +/g, ' ').trim() || [])
-  return { text: lines.join('\n'), unchecked: lines.flatMap(uncheckedIn) }
+  })
+  parser.end(html)
+  return text.split('\n').map((row, index) => ({
+    start: starts[index] ?? 0,
+    lines: divided(row).flatMap(line => line.replaceAll(/ +/g, ' ').trim() || []),
+  }))
 }
 
-interface List {
+export interface List {
   attributes: Record<string, string>
   options: { text: string; attributes: Record<string, string> }[]
 }
 
 /** A drop-down list without a selected option shows the first that is enabled. */
-function selectedIn({ attributes: { multiple, size }, options }: List): string {
+export function selectedIn({ attributes: { multiple, size }, options }: List): string {
   const selected = options.filter(({ attributes }) => 'selected' in attributes)
   const usual = Number(size) > 1 ? undefined : options.find(({ attributes }) => !('disabled' in attributes))
   const shown = multiple === undefined ? [selected.at(-1) ?? usual] : selected
@@ -119,14 +134,17 @@ function uncheckedIn(line: string): string[] {
     .filter(piece => piece !== '[ ]')
 }
 
-function hides(name: string, { hidden, style = '', type, open }: Record<string, string>): boolean {
+export function hides(name: string, { hidden, style = '', type, open }: Record<string, string>): boolean {
   if (undisplayed.has(name) || hidden !== undefined || type === 'hidden') return true
   return (
     (name === 'dialog' && open === undefined) || /display\s*:\s*none|visibility\s*:\s*hidden|line-through/i.test(style)
   )
 }
 
-function shownBy(name: string, { type, checked, value, placeholder = '', alt = '' }: Record<string, string>): string {
+export function shownBy(
+  name: string,
+  { type, checked, value, placeholder = '', alt = '' }: Record<string, string>,
+): string {
   if (name !== 'input') return alt
   if (type === 'checkbox' || type === 'radio') return checked === undefined ? '[ ]' : '[x]'
   return (type !== 'password' && value) || placeholder

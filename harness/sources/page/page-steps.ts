@@ -18,6 +18,8 @@ interface Acting {
   dialogs: Dialogs
   place: Place
   signal: AbortSignal
+  /** all steps, of which this is one */
+  steps: PageStep[]
 }
 
 export async function take(step: PageStep, acting: Acting): Promise<void> {
@@ -27,11 +29,14 @@ export async function take(step: PageStep, acting: Acting): Promise<void> {
   await perform(step, acting).finally(() => dialogs.throwIfDeclined())
 }
 
-async function perform(step: PageStep, { reader, place, signal }: Acting): Promise<void> {
+async function perform(step: PageStep, { reader, place, signal, steps }: Acting): Promise<void> {
   const at = (text: string): string => filledIn(text, place)
   if ('fill' in step) {
     const value = typeof step.with === 'string' ? at(step.with) : readSecret(step.with.secret)
-    await reader.fill(labelOf(step) ?? step.fill, value, signal, { enter: step.enter ?? false })
+    const { enter = false } = step
+    const next = steps.slice(steps.indexOf(step) + 1).find(one => !('waitFor' in one))
+    const picks = next !== undefined && 'click' in next && at(next.click).toLowerCase().includes(value.toLowerCase())
+    await reader.fill(labelOf(step) ?? step.fill, value, signal, { enter, onlyTypes: enter || picks })
   } else if ('click' in step) {
     await reader.press(labelOf(step) ?? at(step.click), signal, step.beside ? { beside: at(step.beside) } : {})
   } else if ('untick' in step) await reader.tick(at(step.untick), signal, false)

@@ -16,17 +16,18 @@ import { readLimitS, type Output } from '../output.ts'
 import { filledIn, type Place } from '../placeholders.ts'
 import { PageRequests } from './page-requests.ts'
 import { isLoginForm, isPossible, offersLogout, sendingStepOf, take } from './page-steps.ts'
-import { outputOf } from './page-text.ts'
 import { happens, idle, isLoading, settled } from './page-waits.ts'
 import { decidingStepOf, refusalOf } from './refusal.ts'
-import { scrolledOutputOf } from './scrolled-text.ts'
 import { StepAnswers, StepFailed } from './step-answers.ts'
+import { shownOutputOf, wholeOutputOf } from './whole-page.ts'
 import { suspendNodeProxy } from '../../host/proxies.ts'
 
 export interface Visit {
   source: Source
   url: string
   isAction?: boolean | undefined
+  /** its text is compared with another */
+  isValue?: boolean | undefined
   /** the hosts at which another node than that of `url` may answer */
   otherHosts?: string[]
 }
@@ -80,7 +81,7 @@ export class PageVisit {
 
   /** Calls `onSent` when it has sent the login form. */
   async read(onSent: () => void, signal: AbortSignal): Promise<Output> {
-    const [page, { source, isAction }] = [this.#page, this.#visit]
+    const [page, { source, isAction, isValue }] = [this.#page, this.#visit]
     await page.setExtraHTTPHeaders(isAction ? sentOnce : {})
     using requests = new PageRequests(page, source.acceptStatus)
     using answers = new StepAnswers(page, source.acceptStatus, isAction)
@@ -109,15 +110,17 @@ export class PageVisit {
       await this.#data(requests, signal)
       return settled(this.#reader, signal)
     }
+    const markup = source.xpath === undefined ? undefined : await page.content()
+    const deadline = performance.now() + this.#readLimitMs / 2
     const shown =
       failed || typeof returned === 'string'
-        ? outputOf(display)
-        : await scrolledOutputOf(display, look, this.#readLimitMs / 2)
+        ? shownOutputOf(display)
+        : await wholeOutputOf(display, { source, isValue, page, reader: this.#reader, signal, look, deadline })
     const brokenFrame = await requests.brokenFrame()
     requests.throwIfDropped()
     if (failed && !failed.unanswered) return { ...shown, ...failed, loginPage: undefined }
     return {
-      ...(typeof returned === 'string' ? { text: returned } : shown),
+      ...(typeof returned === 'string' ? { text: returned } : { ...shown, markup }),
       // A module may check the page itself.
       loginPage: source.module === undefined ? (shown.loginPage ?? this.#shared.loginPage) : undefined,
       incomplete: isLoading(display)
@@ -191,7 +194,7 @@ export class PageVisit {
     const { signal: unbroken } = new AbortController()
     using dialogs = new Dialogs(this.#page)
     for (const step of loginSteps) {
-      await take(step, { reader, dialogs, place: this.#place, signal: unbroken })
+      await take(step, { reader, dialogs, place: this.#place, signal: unbroken, steps: loginSteps })
       // Counted at once, because a later step, such as a `waitFor`, fails after a rejection.
       if (step === sending) onSent()
     }
@@ -241,7 +244,7 @@ export class PageVisit {
     for (const step of source.steps ?? []) {
       if (step === deciding) before = await settled(reader, signal)
       hasTyped ||= 'fill' in step
-      await take(step, { reader, dialogs, place: this.#place, signal })
+      await take(step, { reader, dialogs, place: this.#place, signal, steps: source.steps ?? [] })
         .catch(refused)
         .finally(() => answers.throwIfFailed())
       if (!(await comes('the dialog', () => !dialogs.isWaiting)))

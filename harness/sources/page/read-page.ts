@@ -205,7 +205,7 @@ export class PageSession {
       const reader = new PageReader(page, { within: `${logoutLimitMs}ms` })
       if (!steps) return logOut(page, reader, signal)
       using dialogs = new Dialogs(page)
-      for (const step of steps) await take(step, { reader, dialogs, place, signal })
+      for (const step of steps) await take(step, { reader, dialogs, place, signal, steps })
       return true
     }
     const leaving = this.#tab.attempt(async () => {

@@ -1,48 +1,40 @@
 // Reads the whole of a list that draws only the rows in view, by scrolling through it as a person would.
 import type { Display } from '../../access/browser/display/display.ts'
-import { elementOf, type Part } from '../../access/browser/display/parts.ts'
-import { piecesIn, type Piece } from '../../access/browser/display/pieces.ts'
-import { unreadRows, type Output } from '../output.ts'
-import { outputOf } from './page-text.ts'
+import type { Part } from '../../access/browser/display/parts.ts'
+import { piecesIn } from '../../access/browser/display/pieces.ts'
+import { hasRoomForMore, nextTop, scroll } from '../../access/browser/scrolling.ts'
+import type { FoundTable } from '../../values/html/structure.ts'
+import type { Row } from '../../values/layout.ts'
+import { unreadRows } from '../output.ts'
+import { counterpartOf, merged, viewOf, type View } from './page-text.ts'
 
-/** `look` returns the page once it has been drawn. The output is incomplete if the scrolling takes over `limitMs`. */
-export async function scrolledOutputOf(
-  display: Display,
-  look: () => Promise<Display>,
-  limitMs: number,
-): Promise<Output> {
-  const deadline = performance.now() + limitMs
-  let output = outputOf(display)
+const unjoined = 'draws only the rows in view, and they could not be put together'
+
+/** `look` returns the page once it has been drawn. The output is incomplete if the scrolling ends after `deadline`. */
+export async function scrolledViewOf(display: Display, look: () => Promise<Display>, deadline: number): Promise<View> {
+  const view = viewOf(display)
   for (const list of new Set(display.pieces.flatMap(({ part }) => part.around))) {
-    if (!list.scroll || !hasRoomForMore(piecesIn(list.ref, display.pieces), list.scroll.height)) continue
-    const { top, height, viewHeight } = list.scroll
+    if (!list.scroll || !hasRoomForMore(list, display)) continue
+    const { top, height } = list.scroll
     await using _ = { [Symbol.asyncDispose]: () => scroll(list, top) }
     const lookAt = (y: number): Promise<Display> => scroll(list, y).then(look)
     // The room may be mere padding.
     if (reachOf(list, await lookAt(top > 0 ? 0 : height)) === reachOf(list, display)) continue
-    for (let y = 0; y < height; y += viewHeight) {
-      if (performance.now() > deadline) return { ...output, incomplete: unreadRows }
-      output = merged(output, outputOf(await lookAt(y)))
+    view.isScrolled = true
+    const views: View[] = []
+    let y: number | undefined = 0
+    while (y !== undefined && performance.now() <= deadline) {
+      const further = viewOf(await lookAt(y))
+      views.push(further)
+      view.output = merged(view.output, further.output)
+      y = nextTop(list, further.display, y)
     }
+    if (y !== undefined) view.output.incomplete = unreadRows
+    for (const table of view.structure.tables.filter(one => isIn(list, one, view)))
+      if (y === undefined) join(table, list, view, views)
+      else table.doubt = 'is too long to scroll through: filter it, or set `timeout`'
   }
-  return output
-}
-
-/** Whether at least one more line would fit into the part of a list that is blank. */
-function hasRoomForMore(own: Piece[], height: number): boolean {
-  const drawn = Math.max(...own.map(({ end }) => end.y + end.height)) - Math.min(...own.map(({ box }) => box.y))
-  return own.length > 0 && height - drawn >= drawn / new Set(own.map(({ line }) => line)).size
-}
-
-async function scroll(list: Part, y: number): Promise<void> {
-  // A page that refreshes itself may have been replaced.
-  await using element = await elementOf(list).catch(() => null)
-  await element
-    ?.evaluate((own, top) => {
-      own.scrollTo({ top, behavior: 'instant' })
-      return new Promise(done => requestAnimationFrame(done))
-    }, y)
-    .catch(() => undefined)
+  return view
 }
 
 /** How far its content reaches. Unlike its text, that stays the same if a value changes in place. */
@@ -53,24 +45,30 @@ function reachOf({ ref }: Part, { pieces }: Display): string {
   return `${own.length} ${Math.max(...tops)}`
 }
 
-/** Puts each new line before the known line that follows it. */
-function merged(known: Output, further: Output): Output {
-  const lines = linesOf(known)
-  const texts = lines.map(({ text }) => text)
-  let at = lines.length
-  for (const line of linesOf(further).toReversed())
-    if (texts.includes(line.text)) at = Math.min(at, texts.lastIndexOf(line.text))
-    else lines.splice(at, 0, line)
-  const all = (form: keyof Line): string => lines.map(line => line[form]).join('\n')
-  const unchecked = [...new Set([known, further].flatMap(one => one.unchecked ?? []))]
-  return { ...known, text: all('text'), masked: all('masked'), styled: all('styled'), unchecked }
+function isIn(list: Part, { rowElements: [row] }: FoundTable, { parts }: View): boolean {
+  return row !== undefined && parts.get(row)?.around.includes(list) === true
 }
 
-type Line = Record<'text' | 'masked' | 'styled', string>
+/** Each view must show a row of the one before, or rows may lie between them. */
+function join(table: FoundTable, list: Part, own: View, views: View[]): void {
+  const rows = new Map<string, Row>()
+  table.fields = []
+  for (const view of views) {
+    const seen = counterpartOf(table, own, view)
+    const keys = seen?.rowElements.map(row => keyOf(view.parts.get(row), list)) ?? []
+    const continues = rows.size === 0 || keys.some(key => rows.has(key))
+    if (!seen || seen.isLoading || !continues || new Set(keys).size < keys.length)
+      table.doubt ??= seen?.doubt ?? unjoined
+    const fresh = new Set(seen?.rows.flatMap((row, index) => (rows.has(keys[index] ?? '') ? [] : row.lines)))
+    table.fields.push(...(seen?.fields.filter(({ lines }) => lines.some(line => fresh.has(line))) ?? []))
+    for (const [index, row] of seen?.rows.entries() ?? []) rows.set(keys[index] ?? '', row)
+  }
+  table.rows = [...rows.values()]
+}
 
-function linesOf({ text, masked = text, styled = text }: Output): Line[] {
-  const [maskedLines, styledLines] = [masked.split('\n'), styled.split('\n')]
-  return text
-    .split('\n')
-    .map((line, at) => ({ text: line, masked: maskedLines[at] ?? '', styled: styledLines[at] ?? '' }))
+/** A row's own key, or else its place in the list. */
+function keyOf(row: Part | undefined, { ref }: Part): string {
+  const { 'aria-rowindex': index, 'data-row-key': key } = row?.marks?.attributes ?? {}
+  const list = row?.around.find(one => one.ref === ref)
+  return index ?? key ?? String(Math.round((row?.box.y ?? 0) - (list?.box.y ?? 0) + (list?.scroll?.top ?? 0)))
 }

@@ -16,13 +16,14 @@ interface PageReading extends ReadLimits {
   target: SourceTarget
   browser: KeptBrowser
   pods: PodTarget | undefined
+  isValue?: boolean | undefined
 }
 
 const sessions = new WeakMap<KeptBrowser, Map<string, PageSession>>()
 
 /** All pages of a server that have the same login share one session. */
 export function readPage(written: Source, place: Place, reading: PageReading): Promise<Output> {
-  const { key, target, browser, pods, signal, isAction } = reading
+  const { key, target, browser, pods, signal, isAction, isValue } = reading
   const { url } = requestAt(written, place, isAction)
   // Only now is it known whether NODE is a node of the cluster, or a device.
   const source = withLogin({ ...written, page: url }, target, serverOf(target)?.url)
@@ -33,7 +34,13 @@ export function readPage(written: Source, place: Place, reading: PageReading): P
   const known = sessions.get(browser) ?? new Map<string, PageSession>()
   const session = known.get(id) ?? new PageSession(source, browser, { url, folder: folderOf(target), pods })
   sessions.set(browser, known.set(id, session))
-  return session.read(place, signal, { source, url, isAction, otherHosts: place.node ? hostsBesides(url, target) : [] })
+  return session.read(place, signal, {
+    source,
+    url,
+    isAction,
+    isValue,
+    otherHosts: place.node ? hostsBesides(url, target) : [],
+  })
 }
 
 export async function closePagesIn(browser: KeptBrowser): Promise<void> {

@@ -3,6 +3,7 @@ import type { TextPattern } from '../page-query.ts'
 import { bareName, exactName, wholeName, type Control } from './controls.ts'
 import type { Display } from './display.ts'
 import { isBeside, isPlain, isVague, isWording } from './labels.ts'
+import { hasClass } from './parts.ts'
 import { piecesIn, tableOf, type Piece } from './pieces.ts'
 import { columnOf, namesAmong, namesOfRow } from './row-names.ts'
 import { maskerFor } from './secrets.ts'
@@ -32,7 +33,9 @@ export function choose(wanted: Wanted, display: Display): Control {
     const elsewhere = rowNames(matching({ action, name }, display))
     if (beside !== undefined && elsewhere.length > 0)
       throw new Error(`there is no ${called}${listed(', only beside', elsewhere, beside)}`)
-    const names = display.controls.filter(({ kind }) => kinds[action].includes(kind)).map(one => nameOf(one, display))
+    const names = display.controls
+      .filter(({ kind }) => kinds[action].includes(isEntry(kind) ? 'field' : kind))
+      .map(one => nameOf(one, display))
     throw new Error(`there is no ${nouns[action]} ${called}${listed(', only', names, name)}`)
   }
   // The row that is meant may lack the control, while another row has the same name.
@@ -61,9 +64,13 @@ export function matching({ action, name, beside }: Wanted, display: Display): Co
   }
   const offered = display.controls.filter(({ kind }) => kinds[action].includes(kind))
   let found = offered.filter(control => hasName(control, name) && !selectsOtherRow(control, display))
+  if (action === 'fill' && found.length === 0 && name !== '')
+    found = display.controls.filter(control => control.kind === 'select' && hasName(control, name))
   if (action === 'tick' && found.length === 0) found = near(name, offered.filter(belongsToLine))
   if (beside !== undefined) found = near(beside, found)
   found = preferring(found, ({ part }) => part.around.some(({ isModal }) => isModal))
+  // A question beside its button covers nothing, and may repeat that button's name.
+  found = preferring(found, ({ part }) => part.around.some(one => hasClass(one, /-popconfirm$/)))
   // In a table or list, the state of a button must not select the row.
   if (new Set(found.flatMap(({ row }) => row ?? [])).size < 2) {
     found = preferring(found, ({ kind }) => kind !== 'clickable')
@@ -82,7 +89,7 @@ export function nameOf(control: Control, display: Display): string {
   } = control
   if (name === undefined) return (kind === 'box' && rowNameOf(control, display)) || ''
   const masked = maskerFor(display)
-  return kind === 'field' ? bareName(masked(name, undefined)) : exactName(masked(name, piece))
+  return isEntry(kind) ? bareName(masked(name, undefined)) : exactName(masked(name, piece))
 }
 
 /** `, only "a", "b"`, beginning with the names that resemble the wanted one. Empty if there are none. */
@@ -115,9 +122,13 @@ function refuseMention({ action, name, beside }: Wanted, display: Display): void
   }
 }
 
+function isEntry(kind: Control['kind']): boolean {
+  return kind === 'field' || kind === 'select'
+}
+
 function hasName({ names, part, kind }: Control, wanted: TextPattern): boolean {
   if (wanted === '') return part.role === 'field'
-  return names.some(name => isCalled(name, wanted, 'i') || (kind === 'field' && isCalled(bareName(name), wanted, 'i')))
+  return names.some(name => isCalled(name, wanted, 'i') || (isEntry(kind) && isCalled(bareName(name), wanted, 'i')))
 }
 
 /** A click on any text of a clickable row selects that row. */

@@ -1,11 +1,12 @@
 // Lists a page's fields, boxes, buttons and links under their whole names.
 import { declaredLabelOf, isWording, labelBefore, labelNextTo, isPlain, type Spot } from './labels.ts'
-import { isButton, type Part } from './parts.ts'
-import { headingOf, type Piece } from './pieces.ts'
+import { isButton, widgetOf, type Part } from './parts.ts'
+import { headingOf, piecesIn, type Piece } from './pieces.ts'
 import { namesOfRow } from './row-names.ts'
 
 export interface Control extends Spot {
-  kind: 'field' | 'box' | 'button' | 'clickable'
+  /** a `select` is a drop-down list that a script draws, and that has no visible field */
+  kind: 'field' | 'select' | 'box' | 'button' | 'clickable'
   /** the displayed name comes first */
   names: string[]
   /** the field or box itself, or a button's first text */
@@ -37,7 +38,9 @@ export function controlsOf(parts: Part[], pieces: Piece[]): Control[] {
       // An icon names only a button without text.
       const icons = control.piece ? [] : [textOf(own), ...(children.get(part) ?? []).flatMap(one => one.names ?? [])]
       const all = control.piece ? texts : [...names, ...texts, ...icons]
-      return [{ ...control, kind: 'button', names: all.filter(name => name !== '') }]
+      // Ant Design puts a space into a name of two Chinese characters.
+      const closed = all.flatMap(name => (/^\p{sc=Han} \p{sc=Han}$/u.test(name) ? name.replace(' ', '') : []))
+      return [{ ...control, kind: 'button', names: [...closed, ...all].filter(name => name !== '') }]
     }
     const isIcon =
       part.hasHand &&
@@ -48,7 +51,8 @@ export function controlsOf(parts: Part[], pieces: Piece[]): Control[] {
       !part.around.some(isButton)
     return isIcon ? [{ ...control, kind: 'clickable', names }] : own.map(clickable)
   })
-  return [...inputs.map(piece => input(piece, labels, pieces)), ...buttons]
+  const selects = parts.filter(opensOptions).flatMap(part => select(part, pieces) ?? [])
+  return [...inputs.map(piece => input(piece, labels, pieces)), ...buttons, ...selects]
 }
 
 /** Without what only decorates it: a colon, an asterisk, or a symbol that stands alone, such as an arrow. */
@@ -75,6 +79,36 @@ export function wholeName(piece: Piece): string {
   return start + piece.text + (after && goesOn(after, after) ? after.text : '')
 }
 
+/** The hidden field of a drop-down list, or a button that opens one. */
+function opensOptions({ role, isUnseen, marks }: Part): boolean {
+  const { role: declared, 'aria-haspopup': popup = '' } = marks?.attributes ?? {}
+  return isUnseen ? role === 'field' && declared === 'combobox' : role === 'button' && /^(?:listbox|menu)$/.test(popup)
+}
+
+function select(part: Part, pieces: Piece[]): Control | undefined {
+  const target = widgetOf(part)
+  if (!target) return undefined
+  const inside = piecesIn(target.ref, pieces)
+  const declared = (part.labels ?? [])
+    .flatMap(ref => piecesIn(ref, pieces))
+    .filter(one => isWording(one) && !inside.includes(one))
+  const first = inside.find(({ isUnseen }) => !isUnseen)
+  const before = declared.length === 0 && first ? fieldLabelOf(first, pieces) : undefined
+  const label = before && !before.owner ? [before] : declared
+  const names = [textOf(label), ...(part.names ?? [])].filter(name => name !== '')
+  return {
+    kind: 'select',
+    names,
+    part,
+    target,
+    box: target.box,
+    row: first?.row,
+    cell: first?.cell,
+    piece: undefined,
+    label,
+  }
+}
+
 function clickable(piece: Piece): Control {
   const target = piece.part.around.find(({ ref }) => ref) ?? piece.part
   const names = [...((!isWording(piece) && target.names) || []), piece.text]
@@ -96,9 +130,13 @@ function input(piece: Piece, labels: Map<string | undefined, Part>, pieces: Piec
   // A label may go on with a description on its next line, or with a unit after the field.
   const isAfter = (one: Piece): boolean => line.indexOf(one) > line.indexOf(piece)
   const title = label.filter(one => label[0] && one.line === label[0].line && isAfter(one) === isAfter(label[0]))
-  const names = [textOf(label), textOf(title), rowName?.text, textOf(declared), ...(part.names ?? [])]
+  // PatternFly hides the label of a switch from screen readers.
+  const hidden = (part.labels ?? [])
+    .flatMap(ref => piecesIn(ref, pieces))
+    .filter(one => one.kind === 'image' && one.part.role === 'text')
+  const names = [textOf(label), textOf(title), rowName?.text, textOf(declared), ...(part.names ?? []), textOf(hidden)]
   const isStyled = kind === 'box' && (part.isUnseen || part.box.width <= 1)
-  const target = (isStyled && labels.get(part.labels?.[0])) || part
+  const target = (isStyled && (labels.get(part.labels?.[0]) ?? (part.box.width <= 1 && part.around[1]))) || part
   return { ...piece, kind, names: names.flatMap(name => name || []), piece, label, target }
 }
 

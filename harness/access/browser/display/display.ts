@@ -2,10 +2,11 @@
 import type { Page } from 'playwright-core'
 import { aborted, either } from '../../../time/deadline.ts'
 import { controlsOf, type Control } from './controls.ts'
-import { partsOf } from './parts.ts'
+import { partsOf, type Part } from './parts.ts'
 import { piecesOf, type Piece } from './pieces.ts'
 
 export interface Display {
+  parts: Part[]
   pieces: Piece[]
   controls: Control[]
 }
@@ -15,5 +16,5 @@ export async function displayOf(page: Page, signal: AbortSignal): Promise<Displa
   using own = either(signal)
   const parts = await Promise.race([partsOf(page.mainFrame()), aborted(own.signal)])
   const pieces = piecesOf(parts)
-  return { pieces, controls: controlsOf(parts, pieces) }
+  return { parts, pieces, controls: controlsOf(parts, pieces) }
 }

@@ -43,7 +43,7 @@ export interface Drawn {
   hasHand?: boolean
 }
 
-type Registry = Record<symbol, { refs: WeakMap<Element, string>; elements: Map<string, Element> } | undefined>
+export type Registry = Record<symbol, { refs: WeakMap<Element, string>; elements: Map<string, Element> } | undefined>
 
 /** Runs in the browser. */
 export function elementWith(ref: string): Element | undefined {
@@ -61,6 +61,8 @@ export function drawnInFrame(): string {
   noteLabels(document)
   const spanning: HTMLTableCellElement[] = []
   const notice = /^status |alert|dialog|toast|snack|flash|noti[cf]|message|msg|feedback|error|danger/i
+  // The virtual lists of Ant Design and Element Plus draw their own scroll bars.
+  const virtual = '[class*=-holder], [class*=-vl__wrapper] > *'
   const roles: Record<string, string> = {
     tr: 'row',
     td: 'cell',
@@ -139,7 +141,8 @@ export function drawnInFrame(): string {
         marks: `${element.classList.value} ${element.getAttribute('src')?.slice(-80) ?? ''}`,
         ligature: element.textContent.trim(),
       }
-    if (/auto|scroll/.test(style.overflowY) && element.clientHeight > 0 && element.scrollHeight > element.clientHeight)
+    const scrolls = /auto|scroll/.test(style.overflowY) || (style.overflowY === 'hidden' && element.matches(virtual))
+    if (scrolls && element.clientHeight > 0 && element.scrollHeight > element.clientHeight)
       own.scroll = { top: element.scrollTop, height: element.scrollHeight, viewHeight: element.clientHeight }
     if (parentIndex >= 0 && notice.test(`${role} ${element.id} ${element.classList.value}`)) own.isNotice = true
     if (isBox) own.checked = stateOf(element)

@@ -1,4 +1,5 @@
 // Groups what a page draws into lines of pieces. A piece is a whole name or value, whatever markup divides it.
+import { isShapeName } from '../../../values/html/cells.ts'
 import { isCrossIcon } from '../../http/cross-icons.ts'
 import { sharedHeight, type Box } from '../phrases.ts'
 import { isBox, isButton, isField, type Part } from './parts.ts'
@@ -130,6 +131,10 @@ function textsOf(part: Part): string[] {
   const text = part.text?.replaceAll(/[\p{Co}\u00ad\u200b]/gu, '').replaceAll('\u00a0', ' ')
   if (text === undefined) return []
   if (isField(part)) return [text]
+  // Ant Design names an icon after its shape, so only its title says what it means.
+  const { title } = part.marks?.attributes ?? {}
+  if (part.role === 'image' && title && title !== text && part.marks?.tag !== 'img' && isShapeName(text))
+    return [`${text} ${title}`.replaceAll(/\s+/g, ' ')]
   return part.around[1]?.keepsBreaks ? text.split('\n') : [text.replaceAll(/\s+/g, ' ')]
 }
 
@@ -195,7 +200,14 @@ function isHyphenated(last: Piece, next: Piece): boolean {
 
 /** A paragraph that wraps is one line, so that the window's width does not matter. */
 function sharesLine(last: Piece, next: Piece): boolean {
-  return !last.row && last.part.frame === next.part.frame && isLevel(last, next)
+  return !last.row && last.part.frame === next.part.frame && isLevel(last, next) && !isScrolledAway(next, last)
+}
+
+/** Whether one of them has left the view of a list that does not have the other. It is then beside nothing. */
+function isScrolledAway(one: Piece, other: Piece): boolean {
+  const hasLeft = ({ part, box }: Piece, { part: { around } }: Piece): boolean =>
+    part.around.some(list => list.scroll && !around.includes(list) && !overlap(list.box, box))
+  return hasLeft(one, other) || hasLeft(other, one)
 }
 
 function isLevel(last: Piece, next: Piece): boolean {

@@ -6,6 +6,7 @@ import { nameOf } from './choose.ts'
 import { bareName, type Control } from './controls.ts'
 import type { Display } from './display.ts'
 import { isBeside, isVague, isWording } from './labels.ts'
+import type { Part } from './parts.ts'
 import { headingOf, piecesIn, type Piece } from './pieces.ts'
 import { maskerFor } from './secrets.ts'
 
@@ -29,6 +30,16 @@ export function maskedLinesOf(display: Display): { text: string; cells: string[]
   })
 }
 
+/** The lines of the text that show each piece, by the part at which it begins. */
+export function linesByPart(display: Display): Map<Part | undefined, string[]> {
+  const all = new Map<Part | undefined, string[]>()
+  for (const pieces of arranged(display).lines) {
+    const line = written([pieces], ({ text }) => text)
+    for (const { part } of line === '' ? [] : pieces) all.set(part, [...(all.get(part) ?? []), line].slice(0, 100))
+  }
+  return all
+}
+
 export function styledTextOf(display: Display): string {
   return written(arranged(display).lines, ({ styled }) => styled)
 }
@@ -45,6 +56,7 @@ export function offeredOn(display: Display): { kind: string; name: string; value
     const name = nameOf(control, display)
     if (name === '') return []
     if (kind === 'clickable') return { kind: 'button', name }
+    if (kind === 'select') return { kind: 'list', name }
     if (kind === 'button' || !piece) return { kind: part.role, name }
     return { kind: part.role === 'password' ? 'field' : part.role, name, value: maskerFor(display)(piece.text, piece) }
   })
