@@ -1,7 +1,7 @@
 // Reads tables that have bars between their cells and a rule below their headings: boxes, Markdown, a database's.
 import type { Row } from '../layout.ts'
 import { endOfRun, indentOf, isBlank, isText, joined, tidy, undecorated, widthOf, type Line } from './lines.ts'
-import { columnOf, isTooSparse, lookLikeHeadings, sparseTable, unevenRow } from './rows.ts'
+import { columnOf, isTooSparse, mayBeHeadings, sparseTable, unevenRow } from './rows.ts'
 import { withoutFooter, withWrappedCells, type Found } from './rows.ts'
 
 const bar = /(?<!\\)[|│┃║┆┊]/
@@ -37,6 +37,8 @@ export function borderedTable(lines: Line[], start: number, presumes: boolean): 
 
   const isFramed = bar.test(top.text.trim().charAt(0))
   const rule = endOfRun(lines, first + 1, line => hasBar(line) && !isRule(line))
+  // A rule with gaps belongs to columns that are aligned with spaces.
+  if (lines[rule]?.isRule && /- +-|=-=/.test(lines[rule].text)) return undefined
   const end = endOfBody(lines, rule, isBoxed)
   const width = barredCells(top).length
   const upper = lines.slice(first, rule)
@@ -67,7 +69,7 @@ function isSingleColumn(lines: Line[], at: number): boolean {
   return isCentred && next.phrases.length === 1 && (indentOf(next) > 0 || next.text.startsWith('('))
 }
 
-const isHeading = (line: Line): boolean => lookLikeHeadings(barredCells(line))
+const isHeading = (line: Line): boolean => mayBeHeadings(barredCells(line))
 
 /** A box ends with a rule that no bar follows, or before the next box. Any other table ends at an empty line. */
 function endOfBody(lines: Line[], rule: number, isBoxed: boolean): number {

@@ -24,24 +24,30 @@ const tabStop = 8
 
 export function lineOf(text: string): Line {
   const words: Word[] = []
-  const phrases: Word[] = []
-  let [column, isJoined] = [0, false]
+  let column = 0
   for (const [part] of text.matchAll(/\t|[^\S\t]+|\S+/g)) {
     const start = column
     column += part === '\t' ? tabStop - (column % tabStop) : widthOf(part)
-    if (part.trim() === '') {
-      isJoined &&= part !== '\t' && column - start === 1
-      continue
-    }
-    const word = { text: part, start, end: column }
-    const phrase = phrases.at(-1)
-    words.push(word)
-    if (phrase && isJoined) Object.assign(phrase, { text: `${phrase.text} ${part}`, end: column })
-    else phrases.push({ ...word })
-    isJoined = true
+    if (part.trim() !== '') words.push({ text: part, start, end: column })
   }
-  return { text, words, phrases, isRule: /^[-=_~*+|:\s\u2500-\u257F]*$/.test(text) && /[-=_~*─━═]{3}/.test(text) }
+  const isRule = /^[-=_~*+|:\s\u2500-\u257F]*$/.test(text) && /[-=_~*─━═]{3}/.test(text)
+  return { text, words, phrases: phrasesOf(words), isRule }
 }
+
+/** The words in groups that only single spaces separate. */
+export function runsOf(words: Word[]): Word[][] {
+  const runs: Word[][] = []
+  for (const [at, word] of words.entries()) {
+    if (words[at - 1]?.end === word.start - 1) runs.at(-1)!.push(word)
+    else runs.push([word])
+  }
+  return runs
+}
+
+export const phrasesOf = (words: Word[]): Word[] =>
+  runsOf(words).map(run => ({ text: run.map(word => word.text).join(' '), start: run[0]!.start, end: run.at(-1)!.end }))
+
+export const textsOf = (line: Line): string[] => line.phrases.map(phrase => phrase.text)
 
 export function widthOf(text: string): number {
   if (/^[ -~]*$/.test(text)) return text.length

@@ -1,6 +1,6 @@
 // Reads lines without headings as a table, whose columns have only numbers.
 import type { Table } from '../layout.ts'
-import { alignedRows } from './aligned-cells.ts'
+import { alignedRows } from './aligned-rows.ts'
 import { endOfRun, indentOf, isText, joined, lineOf, type Line, type Word } from './lines.ts'
 import { isTooSparse, sparseTable, unevenRow, withoutFooter, type Found } from './rows.ts'
 import { splitterOf } from './separated.ts'

@@ -1,10 +1,11 @@
 // Goes through the lines of an output, and gives each to the kind of table that it belongs to.
 import type { Table } from '../layout.ts'
-import { alignedTable, isHeadingLine, textsOf } from './aligned.ts'
+import { alignedTable, tallest } from './aligned.ts'
+import { isHeadingLine, lookLikeHeadings } from './heading-lines.ts'
 import { borderedTable } from './bordered.ts'
-import { isBlank, isText, undecorated, type Line } from './lines.ts'
+import { isBlank, isText, textsOf, undecorated, type Line } from './lines.ts'
 import { endOfList, isTitle, numberedTable } from './numbered.ts'
-import { lookLikeHeadings, mentions, type Found } from './rows.ts'
+import { mayBeHeadings, mentions, type Found } from './rows.ts'
 import { separatedTable } from './separated.ts'
 
 /** How many of the lines above a table may name it. */
@@ -36,14 +37,14 @@ function headedTable(lines: Line[], at: number, free: number, names: string[], p
   const isRuled = lines[at + 1]?.isRule === true
   if (!isRuled && (!presumes || isAboveHeadings(lines, at, names))) return undefined
   const isHeading = (texts: string[]): boolean =>
-    lookLikeHeadings(texts) || (texts.length > 2 && mentions(texts, names))
+    mentions(texts, names) ? texts.length > 2 || mayBeHeadings(texts) : lookLikeHeadings(texts)
   const separated = isRuled ? undefined : separatedTable(lines, at, isHeading)
   return separated ?? (isHeadingLine(lines, at, names) ? alignedTable(lines, at, free, names) : undefined)
 }
 
 /** Whether better headings follow at once: with a rule below them, or with the names that this line lacks. */
 function isAboveHeadings(lines: Line[], at: number, names: string[]): boolean {
-  for (let next = at + 1; next < at + 4 && isText(lines[next]); next++) {
+  for (let next = at + 1; next < at + tallest && isText(lines[next]); next++) {
     const isRuled = lines[next + 1]?.isRule === true && isText(lines[next + 2])
     const isNamed = mentions(textsOf(lines[next]!), names) && !mentions(textsOf(lines[at]!), names)
     if ((isRuled || isNamed) && isHeadingLine(lines, next, names)) return true

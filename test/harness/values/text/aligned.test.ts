@@ -265,7 +265,7 @@ test.for([
   ['b', 'b|||'],
   ['b                      0', 'b|||0'],
   ['        down    spare  0', '?|down|spare|0'],
-  ['b       up  x   spare  0', 'b|?|?|?'],
+  ['b       up  x   spare  0', 'b|?|spare|0'],
 ])('the odd row "%s" is kept', ([line, read]) => {
   const [heading, healthy] = ['Node    State   Role   Lag', 'a       up      main   0']
   expect(tables([heading, healthy, line].join('\n'))[0]?.slice(1)).toEqual(['a|up|main|0', read])
