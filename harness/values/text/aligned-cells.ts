@@ -68,7 +68,7 @@ function firstUnsure(cells: Word[][], tracks: Track[]): number {
   for (const [column, cell] of spans.entries()) {
     const [words, track, next] = [cells[column]!, tracks[column]!, tracks[column + 1]]
     // A long cell may reach the start of the next column by chance. If it does, the line is a cell short.
-    if (!cell && previous?.isLong && track.filled > 0) return run
+    if (!cell && previous?.isLong && track.filled > 0) return previous.column - 1
     if (!cell) continue
     const isJoined = previous !== undefined && cell.start - previous.end < 2
     if (isJoined && (previous!.column < column - 1 || hasGap(cells[column - 1]) || words[0]!.text.startsWith('(')))

@@ -1,7 +1,16 @@
 // Finds the columns of a space-aligned table, from the lines of its headings, the rule below them, and its rows.
 import type { Column } from '../layout.ts'
 import { splitHeadings } from './heading-words.ts'
-import { firstEndingAfter, hasLetterOrDigit, joined, overlap, type Line, type Span, type Word } from './lines.ts'
+import {
+  firstEndingAfter,
+  hasLabel,
+  hasLetterOrDigit,
+  joined,
+  overlap,
+  type Line,
+  type Span,
+  type Word,
+} from './lines.ts'
 import { columnOf } from './rows.ts'
 
 export interface Headings {
@@ -18,10 +27,7 @@ export function headingsOf(lines: Line[], rule: Line | undefined, body: Line[], 
   const pieces = rule ? piecesOf(rule) : []
   const isRuled = pieces.length > 1 && wordsOver(lines.at(-1)!, pieces) !== undefined
   const own = lines.slice(lines.findLastIndex((line, at) => at < lines.length - 1 && isTitle(line, lines.at(-1)!)) + 1)
-  const fullest = own.reduce(
-    (best, line) => (line.words.length > best.words.length && line.phrases.length >= best.phrases.length ? line : best),
-    own.at(-1)!,
-  )
+  const fullest = fullestOf(own)
   const spans = isRuled ? pieces : withUnnamed(withOthers(splitHeadings(fullest, body, names), own), body)
   const texts = own.map(line => wordsOver(line, spans))
   const unfit = texts.lastIndexOf(undefined)
@@ -31,10 +37,17 @@ export function headingsOf(lines: Line[], rule: Line | undefined, body: Line[], 
   return { spans, columns, height: isClear ? parts.length : own.length, isClear }
 }
 
+/** Of the lines of tall headings, the one that has a word for most columns. */
+export function fullestOf(lines: Line[]): Line {
+  return lines.reduceRight((best, line) =>
+    line.words.length > best.words.length && line.phrases.length >= best.phrases.length ? line : best,
+  )
+}
+
 /** Above the headings, a line with a label, or a single phrase that starts before the second column. */
 function isTitle(line: Line, last: Line): boolean {
   const isSingle = line.phrases.length === 1 && line.words.length <= last.words.length
-  return /[:：](?:\s|$)/.test(line.text) || (isSingle && line.words[0]!.start < last.words[0]!.end)
+  return hasLabel(line) || (isSingle && line.words[0]!.start < last.words[0]!.end)
 }
 
 function piecesOf(rule: Line): Span[] {

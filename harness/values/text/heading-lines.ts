@@ -1,7 +1,10 @@
 // Tells a line of headings from a line of data, by its shape and by the line below it.
 import { alignedCount } from './aligned-rows.ts'
-import { hasLetterOrDigit, isText, joined, textsOf, type Line } from './lines.ts'
+import { hasLabel, hasLetterOrDigit, isText, joined, textsOf, type Line } from './lines.ts'
 import { isFooter, mayBeHeadings, mentions } from './rows.ts'
+
+/** The most lines that headings have. */
+export const tallest = 4
 
 /** Whether a line has the headings of a space-aligned table, or the last part of them. */
 export function isHeadingLine(lines: Line[], at: number, names: string[]): boolean {
@@ -13,7 +16,7 @@ export function isHeadingLine(lines: Line[], at: number, names: string[]): boole
   const isNamed = mentions(textsOf(line), names)
   if (line.phrases.length === 1) return isTightHeadingLine(lines, at, isNamed)
   const isExact = isNamed && line.phrases.length > 2 && names.every(name => textsOf(line).includes(name))
-  if (isExact && !/[:：=](?:\s|$)/.test(line.text)) return true
+  if (isExact && !hasLabel(line)) return true
   return isNamed || next?.isRule ? mayBeHeadings(textsOf(line)) : lookLikeHeadings(textsOf(line), next && textsOf(next))
 }
 

@@ -1,5 +1,5 @@
 // Decides by the rows whether a single space separates two headings (`Use% Mounted`) or two words of one (`Mounted on`).
-import { firstEndingAfter, joined, overlap, type Line, type Span, type Word } from './lines.ts'
+import { firstEndingAfter, hasLabel, joined, overlap, type Line, type Span, type Word } from './lines.ts'
 import { mentions } from './rows.ts'
 
 /** In how many rows each of these is below a word of the headings and the word before it. */
@@ -17,8 +17,10 @@ interface Evidence {
 }
 
 /** The place of each heading in a line. Without rows, only the named headings split a phrase. */
-export function splitHeadings(top: Line, body: Line[], names: string[]): Span[] {
+export function splitHeadings(top: Line, lines: Line[], names: string[]): Span[] {
   const { words } = top
+  // A subtitle or an error says nothing about the columns.
+  const body = lines.filter(line => line.phrases.length > 1 || !hasLabel(line))
   const evidence = evidenceOf(words, body)
   const starts = new Set(top.phrases.map(phrase => phrase.start))
   const isGap = (at: number): boolean => starts.has(words[at]!.start)

@@ -62,6 +62,12 @@ export const isText = (line: Line | undefined): line is Line & { isRule: false }
 
 export const indentOf = (line: Line): number => line.words[0]?.start ?? 0
 
+export const endsWithColon = (line: Line | undefined): boolean =>
+  /[:：]$/.test(line?.words.at(-1)?.text.slice(-1) ?? '')
+
+/** Whether it has a colon or an equals sign as a label has it. */
+export const hasLabel = (line: Line): boolean => /[:：=](?:\s|$)/.test(line.text)
+
 export const tidy = (text: string): string => text.trim().replaceAll(/\s+/g, ' ')
 
 export const joined = (parts: { text: string }[]): string => tidy(parts.map(part => part.text).join(' '))

@@ -1,14 +1,14 @@
 // Reads lines without headings as a table, whose columns have only numbers.
 import type { Table } from '../layout.ts'
 import { alignedRows } from './aligned-rows.ts'
-import { endOfRun, indentOf, isText, joined, lineOf, type Line, type Word } from './lines.ts'
+import { endOfRun, endsWithColon, indentOf, isText, joined, lineOf, textsOf, type Line, type Word } from './lines.ts'
 import { isTooSparse, sparseTable, unevenRow, withoutFooter, type Found } from './rows.ts'
 import { splitterOf } from './separated.ts'
 
 /** A line that ends with a colon names the indented lines below it. */
 export function isTitle(lines: Line[], at: number): boolean {
   const [line, next] = [lines[at]!, lines[at + 1]]
-  return /[:：]$/.test(line.text.trimEnd()) && isText(next) && indentOf(next) > indentOf(line)
+  return endsWithColon(line) && isText(next) && indentOf(next) > indentOf(line)
 }
 
 /** The table of the lines from `start` up to `end`. Its cells are split at separators, at gaps, or else at spaces. */
@@ -40,10 +40,7 @@ function usual(numbers: number[]): number {
 }
 
 function separated(body: Line[]): Table | undefined {
-  // A comma in a line of words makes a list in one cell.
-  const splitters = body.map(line =>
-    /[\t|│]/.test(line.text) || line.words[0]!.text.includes(',') ? splitterOf(line) : undefined,
-  )
+  const splitters = body.map(splitterOf)
   const split = splitters.find(splitter => splitter !== undefined)
   const separated = body.filter((_, at) => splitters[at] === split)
   if (!split || (separated.length * 2 < body.length && !separated[0]!.text.includes('\t'))) return undefined
@@ -59,8 +56,15 @@ function separated(body: Line[]): Table | undefined {
 function aligned(body: Line[]): Table | undefined {
   const model = body.reduce((best, line) => (line.phrases.length > best.phrases.length ? line : best))
   if (model.phrases.length < 2) return undefined
-  if (isTooSparse(model.phrases.length, body)) return sparseTable([])
-  return tableOf(model.phrases.length, alignedRows(body, model.phrases))
+  const width = model.phrases.length
+  if (isTooSparse(width, body)) return sparseTable([])
+  // Tabs that a terminal has turned into spaces need not align the cells.
+  if (body.every(line => line.phrases.length === width))
+    return tableOf(
+      width,
+      body.map(line => unevenRow(textsOf(line), width, line)),
+    )
+  return tableOf(width, alignedRows(body, model.phrases))
 }
 
 function spaced(body: Line[]): Table {

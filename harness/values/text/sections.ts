@@ -1,94 +1,92 @@
 // Finds the sections that contain each line of an output.
-import { indentOf, isBlank, isText, tidy, undecorated, type Line } from './lines.ts'
+import { endsWithColon, indentOf, isBlank, isText, joined, undecorated, type Line } from './lines.ts'
 import type { Labelled } from './pairs.ts'
 
 export interface Entry {
+  /** the number of its line */
+  at: number
   line: Line
   labelled: Labelled | undefined
 }
 
+/** Deeper sections are not told apart, so that time stays linear. */
+const deepest = 24
+
 /** For each line, the headings of its sections, outermost first. */
 export function sectionsOf(entries: Entry[]): string[][] {
+  const records = recordStarts(entries)
+  const names = entries.map(namesOf)
   /** Headings that are drawn as such. Each lasts up to the next that is drawn alike. */
   let drawn: { style: string; text: string }[] = []
   /** the lines that the following ones are indented below */
   let parents: Entry[] = []
-  /** by indentation, the line that opens a block or a record at that depth */
+  /** the lines that open a block, a record or a list, whose other lines are not indented */
   let openers: Entry[] = []
-  const records = recordStarts(entries)
-  return entries.map((entry, at) => {
-    const { line } = entry
+  return entries.map(entry => {
+    const { line, at } = entry
+    const [before, after] = [entries[at - 1], entries[at + 1]]
     const style = styleOf(entries, at)
     if (style !== undefined) {
       const same = drawn.findIndex(heading => heading.style === style)
-      const outer = same < 0 ? drawn : drawn.slice(0, same)
+      const outer = same < 0 ? drawn.slice(0, deepest) : drawn.slice(0, same)
       drawn = [...outer, { style, text: undecorated(line.text) }]
-      ;[parents, openers] = [[], []]
+      parents = []
+      openers = []
       return outer.map(heading => heading.text)
     }
     if (!isText(line)) {
-      if (!endsWithColon(entries[at - 1]?.line) || openers.at(-1) !== entries[at - 1]) openers = []
+      if (openers.at(-1) !== before || !endsWithColon(before?.line)) openers = []
       return []
     }
+    const isHeading = endsWithColon(line) && !isRightAligned(entry, before) && !isRightAligned(entry, after)
+    const isReplaced = (opener: Entry): boolean =>
+      (records.has(entry) && labelOf(opener) === labelOf(entry)) || (isHeading && endsWithColon(opener.line))
     parents = parents.filter(parent => isInside(entry, parent))
-    const isHeading =
-      endsWithColon(line) && !sharesSeparator(entry, entries[at - 1]) && !sharesSeparator(entry, entries[at + 1])
-    openers = openers.filter(opener => {
-      if (isInside(opener, entry)) return false
-      const isSibling = !isInside(entry, opener)
-      const isRepeated = records.has(entry) && labelOf(opener) === labelOf(entry)
-      return !(isSibling && (isRepeated || (isHeading && endsWithColon(opener.line))))
-    })
-    const around = [...new Set([...parents, ...openers])].toSorted((a, b) => indentOf(a.line) - indentOf(b.line))
-    const hasChildren =
-      entries[at + 1] !== undefined && isText(entries[at + 1]!.line) && isInside(entries[at + 1]!, entry)
-    const isFirst = !isText(entries[at - 1]?.line) || styleOf(entries, at - 1) !== undefined
-    if (!hasChildren && (isFirst || isHeading || records.has(entry))) openers.push(entry)
-    parents.push(entry)
-    return [...drawn.map(heading => heading.text), ...around.flatMap(namesOf)]
+    openers = openers.filter(opener => isInside(entry, opener) || !(isInside(opener, entry) || isReplaced(opener)))
+    const around = [...new Set([...parents, ...openers])].toSorted((a, b) => a.at - b.at)
+    const isParent = after !== undefined && isText(after.line) && isInside(after, entry)
+    const isFirst = !isText(before?.line) || styleOf(entries, at - 1) !== undefined
+    if (!isParent && (isFirst || isHeading || records.has(entry)) && openers.length < deepest) openers.push(entry)
+    if (parents.length < deepest) parents.push(entry)
+    return [...drawn.map(heading => heading.text), ...around.flatMap(section => names[section.at]!)]
   })
 }
 
-/** Labels that are aligned on the right differ in indentation, but are not inside each other. */
 export const isInside = (entry: Entry, parent: Entry): boolean =>
-  indentOf(entry.line) > indentOf(parent.line) && !sharesSeparator(entry, parent)
-
-function sharesSeparator({ labelled: a, line }: Entry, other: Entry | undefined): boolean {
-  const b = other?.labelled
-  if (!a?.isPlain || !b?.isPlain || a.separatorAt !== b.separatorAt || indentOf(line) + indentOf(other!.line) === 0)
-    return false
-  const isPadded = ({ text }: Line, at: number): boolean => /\s/.test(text.charAt(at - 1))
-  return !isPadded(line, a.separatorAt) && !isPadded(other!.line, b.separatorAt)
-}
-
-const endsWithColon = (line: Line | undefined): boolean => /[:：]$/.test(line?.words.at(-1)?.text ?? '')
-
-const labelOf = ({ labelled }: Entry): string | undefined => labelled?.pairs[0]?.label
-
-/** A line names a section by all its text, and a line of pairs also by its leading word. */
-function namesOf({ line, labelled }: Entry): string[] {
-  const lead = labelled?.pairs.at(-1)?.lead
-  const text = tidy(
-    line.words
-      .slice(0, 100)
-      .map(word => word.text)
-      .join(' '),
-  )
-    .replace(/^[-*•●] /, '')
-    .replace(/ ?[:：]$/, '')
-  return lead === undefined || labelled?.isPlain ? [text] : [text, lead]
-}
+  indentOf(entry.line) > indentOf(parent.line) && !isRightAligned(entry, parent)
 
 /** How a heading is drawn: in brackets, after `#`, between stars or dashes, or underlined. */
 export function styleOf(entries: Entry[], at: number): string | undefined {
-  const [line, next] = [entries[at]?.line, entries[at + 1]?.line]
-  if (!isText(line)) return undefined
-  const text = line.text.trim()
-  const marks = /^(?:\[(?=[^\]]+\]$)|#+(?= )|-\[|([-=*─])\1\1(?=.*[-=*─]$)|\+[- ](?=.*\+$))/.exec(text)?.[0]
-  if (marks !== undefined) return marks
-  const isUnderlined = next?.isRule && next.words.length === 1 && line.phrases.length === 1 && !/[+|│┼]/.test(next.text)
-  const isAlone = isBlank(entries[at - 1]?.line) || entries[at - 1]!.line.isRule || !entries[at]!.labelled?.last.value
-  return isUnderlined && isAlone ? `under ${next.text.trim().charAt(0)}` : undefined
+  const [before, entry, next] = [entries[at - 1]?.line, entries[at], entries[at + 1]?.line]
+  if (!entry || !isText(entry.line)) return undefined
+  const marks = /^(?:\[(?=[^\]]+\]$)|#+(?= )|-\[|([-=*─])\1\1(?=.*[-=*─]$)|\+[- ](?=.*\+$))/.exec(
+    entry.line.text.trim(),
+  )
+  if (marks) return marks[0]
+  const isUnderlined = next?.isRule && next.words.length === 1 && !/[+|│┼]/.test(next.text)
+  // A rule may also follow the last field of a record.
+  const isTitle = entry.line.phrases.length === 1 && (isBlank(before) || !entry.labelled?.last.value)
+  return isUnderlined && isTitle ? `under ${next.words[0]!.text.charAt(0)}` : undefined
+}
+
+/** Labels that end in the same column differ in indentation, but are not inside each other. */
+function isRightAligned(entry: Entry, other: Entry | undefined): boolean {
+  const [a, b] = [entry.labelled, other?.labelled]
+  if (!a?.isPlain || !b?.isPlain || a.labelEnd !== b.labelEnd) return false
+  const isPadded = ({ line }: Entry): boolean =>
+    !line.words.some(({ end }) => end === a.labelEnd || end === a.labelEnd + 1)
+  return indentOf(entry.line) + indentOf(other!.line) > 0 && !isPadded(entry) && !isPadded(other!)
+}
+
+const labelOf = ({ labelled }: Entry): string | undefined => labelled?.pairs[0]?.label
+
+/** A line names a section by all its text, and a line of pairs also by its leading word or its first pair. */
+function namesOf({ line, labelled }: Entry): string[] {
+  const text = joined(line.words)
+    .replace(/^[-*•●] /, '')
+    .replace(/ ?[:：]$/, '')
+  const short = labelled?.lead ?? (labelled?.last === labelled?.pairs[0] ? undefined : labelled?.last.under[0])
+  return short === undefined ? [text] : [text, short]
 }
 
 /** In a block of records without empty lines between them, the lines with the first label that is repeated. */

@@ -22,7 +22,9 @@ const atCommas: Splitter = ({ text }) => {
 export function splitterOf(line: Line): Splitter | undefined {
   if (hasBar(line)) return barredCells
   if (/\S *\t/.test(line.text.replaceAll(/ +/g, ' '))) return atTabs
-  const isList = line.phrases.length === 1 && !line.text.includes(', ') && line.text.includes(',')
+  // A comma after the first word makes a list in one cell, and a single one may be that of a sentence.
+  const isList =
+    line.phrases.length === 1 && /^\s*(?:# )?(?:"[^"]*"|[^\s,]*),(?! [^,]*$)|^[^,]*(?:,(?! )[^,]*){3}/.test(line.text)
   return isList ? atCommas : undefined
 }
 

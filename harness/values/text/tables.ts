@@ -1,7 +1,7 @@
 // Goes through the lines of an output, and gives each to the kind of table that it belongs to.
 import type { Table } from '../layout.ts'
-import { alignedTable, tallest } from './aligned.ts'
-import { isHeadingLine, lookLikeHeadings } from './heading-lines.ts'
+import { alignedTable } from './aligned.ts'
+import { isHeadingLine, lookLikeHeadings, tallest } from './heading-lines.ts'
 import { borderedTable } from './bordered.ts'
 import { isBlank, isText, textsOf, undecorated, type Line } from './lines.ts'
 import { endOfList, isTitle, numberedTable } from './numbered.ts'
