@@ -61,10 +61,13 @@ cases:
       - { remember: licence, from: cat /etc/demo/licence }
       - title: Change the configuration
         do: crm_attribute --name acceptance-test --update $HAYWIRE_UNIQUE
+        prove: &changed
+          command: crm_attribute --name acceptance-test --query --quiet --default none
+          equals: $HAYWIRE_UNIQUE
         undo: crm_attribute --name acceptance-test --delete
       - { fault: power-off, on: primary, as: old }
       - { check: { command: crm_mon -1, expect: 'OFFLINE: [ $HAYWIRE_NODE_OLD ]' }, within: 60s, since: fault old }
-      - { check: { command: crm_attribute --name acceptance-test --query --quiet, expect: $HAYWIRE_UNIQUE } }
+      - { check: *changed }
       - { compare: licence }
       - { heal: old }
   - { id: PM-7, title: The primary loses the cluster network, covers: [R-2, R-3], scenario: any/primary-partitioned }
