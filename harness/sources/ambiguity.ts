@@ -26,17 +26,19 @@ export function ambiguityIn(
     const has = (offer: Offer): boolean =>
       spellingsOf(offer).some(text => text.includes(words) && hasWords(text, words))
     const hits = judged.filter(has)
-    const why = hits.some(({ value }) => isSecret(value)) ? undefined : whyAmbiguous(words, { hits, judged, all }, has)
+    const why = hits.some(({ value }) => isSecret(value))
+      ? undefined
+      : whyAmbiguous(words, { hits, judged, all }, { has, isKept })
     if (!why) continue
     const checks = why.meant.flatMap(offer => {
-      const selector = offer.selector(source.only)
-      const equals = !has(offer) || offer.value.text === words ? written : offer.value.text
+      const selector = offer.selector({ having: source.only, all: why.isEverywhere && source.only === undefined })
+      const equals = has(offer) ? offer.value.text.replace(words, () => written) : written
       return selector ? `\`${sayKeys({ ...selector, equals })}\`` : []
     })
-    const offer = checks.length > 0 ? `write ${checks.join(' or ')}` : '`haywire try` lists the values'
-    return withoutSecrets(
-      redacted(`the text match ${quoted(words)} is ambiguous: ${why.said}. For an exact read, ${offer}`),
-    )
+    const sayMeant = checks.length > 1 ? 'one of them' : 'that value'
+    const offer =
+      checks.length > 0 ? `To read ${sayMeant} exactly, write ${checks.join(' or ')}` : '`haywire try` lists its values'
+    return withoutSecrets(redacted(`the text match ${quoted(words)} is ambiguous: ${why.said}. ${offer}`))
   }
   return undefined
 }
@@ -49,18 +51,25 @@ function spellingsOf({ value: { label, text } }: Offer): string[] {
 function whyAmbiguous(
   words: string,
   { hits, judged, all }: Record<'hits' | 'judged' | 'all', Offer[]>,
-  has: (offer: Offer) => boolean,
-): { said: string; meant: Offer[] } | undefined {
+  { has, isKept }: { has(offer: Offer): boolean; isKept(text: string): boolean },
+): { said: string; meant: Offer[]; isEverywhere?: boolean } | undefined {
   const [hit, second] = hits.filter(({ value }) => !hasWords(value.label, words))
   if (!hit) return undefined
-  const say = (...offers: Offer[]): string => sayValues(offers.map(({ value }) => value))
+  const say = (offers: Offer[]): string => sayValues(offers.map(({ value }) => value))
   const { label, lines, text } = hit.value
-  if (second) return { said: `it is in ${say(...hits)}`, meant: second.value.label === label ? [hit] : [hit, second] }
+  const lacking = judged.filter(one => !has(one) && one.table === hit.table && one.value.label === label)
+  if (second) {
+    const meant = second.value.label === label ? [hit] : [hit, second]
+    return { said: `it is in ${say(hits)}`, meant, isEverywhere: meant.length === 1 && lacking.length === 0 }
+  }
   const elsewhere = hit.table && all.find(one => one.table === hit.table && one.value.label !== label && has(one))
   const beside = judged.find(({ value }) => value.lines === lines && value.label === elsewhere?.value.label)
-  if (beside) return { said: `it is in two columns, and the row has ${say(hit, beside)}`, meant: [beside, hit] }
-  const lacking = judged.filter(one => one !== hit && one.table === hit.table && one.value.label === label)
-  if (lacking.length > 0) return { said: `it is in ${say(hit)}, but not in ${say(...lacking)}`, meant: [hit] }
-  const isWhole = spellingsOf(hit).some(one => one === words) || text.includes('\n')
-  return isWhole ? undefined : { said: `it is only a part of ${say(hit)}`, meant: [hit] }
+  if (beside) return { said: `it is in two columns, and the row has ${say([hit, beside])}`, meant: [beside, hit] }
+  if (lacking.length > 0) {
+    // In JSON on one line, `only` keeps every item.
+    const named = isKept(hit.value.place) ? undefined : lacking.find(({ value }) => isKept(value.place))
+    return { said: `it is in ${say([hit])}, but not in ${say(lacking)}`, meant: [named ?? hit] }
+  }
+  const isWhole = spellingsOf(hit).some(one => one === words) || text.includes('\n') || label === ''
+  return isWhole ? undefined : { said: `it is only a part of ${say([hit])}`, meant: [hit] }
 }

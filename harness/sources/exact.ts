@@ -12,6 +12,7 @@ import type { Source } from './keys.ts'
 import { isUndecodable, undecodable, whyNoAnswer } from './non-answers.ts'
 import { lineFilter, variablesAt, type Place } from './placeholders.ts'
 import { quoted, withFullNames } from './text.ts'
+import { displayed } from '../text/displayed-text.ts'
 
 type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'exact'>
 
@@ -20,7 +21,7 @@ export function selectionOf(source: Source, { text, layout, markup }: Output, pl
   const isKept = lineFilter(source, place)
   const kept = <T extends { lines: string[] }>(all: T[]): T[] => all.filter(({ lines }) => isKept(lines.join(' ')))
   const selection = select(withValuesOf(variablesAt(place), source), {
-    text: selected(text, source, { place }),
+    text: displayed(text).split('\n').filter(isKept).join('\n'),
     markup,
     layout: layout && {
       tables: layout.tables.map(table => ({ ...table, rows: kept(table.rows) })),

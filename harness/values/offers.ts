@@ -19,8 +19,14 @@ export interface Offer {
   value: Value
   /** the table that it is in */
   table?: Table
-  /** Undefined if no selector reads it surely. With `rowText`, it selects all rows that have this text, if it can. */
-  selector(rowText?: string): Selector | undefined
+  /** Undefined if no selector reads it surely. */
+  selector(rows?: Rows): Selector | undefined
+}
+
+/** The further rows that a selector should take, if it can: those with a cell of this text, or else all. */
+interface Rows {
+  having?: string | undefined
+  all?: boolean
 }
 
 /** Deeper values are not listed. */
@@ -35,7 +41,9 @@ export function offersIn(output: Readable): Offer[] {
   if (root) return inXml(root, `/${root.nodeName}`, 0)
   const samples = /^# TYPE |^\w+\{\w+="/m.test(text) ? samplesIn(text) : []
   if (samples.length > 0) return samples.map(one => fixed(metricValue(one), { metric: one.series }))
-  return inLayout(textLayout(text), tablesByNumber(text))
+  const offers = inLayout(textLayout(text), tablesByNumber(text))
+  const line = text.trim()
+  return offers.length > 0 || !/^.+$/.test(line) ? offers : [fixed({ place: 'the output', label: '', text: line }, {})]
 }
 
 /** The keys as they are written in a file: `cell: { row: ha1, column: Link }, equals: up`. */
@@ -104,39 +112,58 @@ function inXml(element: Element, path: string, level: number): Offer[] {
   return [...own, ...inner]
 }
 
-/** A line may be readable in several ways. Headings are the clearest, then labels, and then the numbers of columns. */
+/** A line may be readable in several ways. It is listed by its headings, or else by its label or in columns. */
 function inLayout({ tables, fields }: Layout, byNumber: Table[]): Offer[] {
   const hasHeadings = ({ columns }: Table): boolean => columns.some(([heading]) => heading)
   const headed = tables.filter(hasHeadings)
+  const squeezed = (text: string): string => text.replaceAll(/[^\p{L}\d]/gu, '')
+  const headings = new Set(headed.map(({ columns }) => squeezed(columns.map(([heading]) => heading).join(''))))
   const taken = new Set(headed.flatMap(({ rows }) => rows.flatMap(({ lines }) => lines)))
-  const labelled = fields.filter(({ lines }) => !lines.some(line => taken.has(line)))
+  const isFree = ({ lines }: Row | Field): boolean =>
+    !lines.some(line => taken.has(line) || headings.has(squeezed(line)))
+  const labelled = fields.filter(field => isFree(field) && !isInColumns(field))
   for (const line of labelled.flatMap(({ lines }) => lines)) taken.add(line)
   const sections = new Set(fields.flatMap(({ under }) => under.map(heading => heading.replace(/[:：]$/, ''))))
+  const byLabel = Map.groupBy(fields, ({ label }) => label)
   return [
     ...headed.flatMap(table => inTable(table, table.rows, tables)),
-    ...labelled.filter(({ label }) => !sections.has(label)).flatMap(field => inField(field, fields)),
+    ...labelled.filter(({ label }) => !sections.has(label)).flatMap(one => inField(one, byLabel.get(one.label) ?? [])),
     ...byNumber
       .filter(table => !hasHeadings(table))
       .flatMap(table =>
         inTable(
           table,
-          table.rows.filter(({ lines }) => !lines.some(line => taken.has(line))),
+          table.rows.filter(row => isFree(row) && !isProse(row)),
           byNumber,
         ),
       ),
   ]
 }
 
-function inField(field: Field, all: Field[]): Offer[] {
+/** Only a gap ends its label, and another one divides its value. */
+function isInColumns({ label, lines: [line = ''] }: Field): boolean {
+  const rest = line.slice(line.indexOf(label) + label.length).trimEnd()
+  return /^\s+[^\s:=：|]/.test(rest) && /\S(?:\t|\s\s)/.test(rest)
+}
+
+/** Its cells are mere words, with single spaces between them. */
+function isProse({ cells, lines }: Row): boolean {
+  const words = cells.flatMap(({ text }) => text || [])
+  return words.join(' ') === lines.join('').trim() && !words.some(word => /\p{L}\S*\d|\d[.:]\d|\s/u.test(word))
+}
+
+/** `alike` are the fields with its label. */
+function inField(field: Field, alike: Field[]): Offer[] {
   const { label, under, lines } = field
   const sections = [[], ...under.toReversed().map(one => [one]), under]
-  const selectors = sections.map(some => ({ field: [...some, label] }))
-  return inCell(field.value, { label, place: placeOfField(field, true), lines }, (value, attribute) =>
-    readingOnly(
-      value,
-      selectors.map(one => ({ ...one, ...attribute })),
-      one => selectFields(one, all, ''),
-    ),
+  return inCell(field.value, { label, place: placeOfField(field, alike.length > 1), lines }, (value, attribute, rows) =>
+    rows?.all
+      ? { field: [label], ...attribute }
+      : readingOnly(
+          value,
+          sections.map(some => ({ field: [...some, label], ...attribute })),
+          one => selectFields(one, alike, ''),
+        ),
   )
 }
 
@@ -149,9 +176,10 @@ function inTable(table: Table, rows: Row[], all: Table[]): Offer[] {
     return cells.flatMap((cell, column) => {
       if (column === nameColumn && cells.length > 1) return []
       const where = { ...placeOfCell(table, column === nameColumn ? '' : name, column), lines }
-      const offers = inCell(cell, where, (value, attribute, rowText) => {
-        const shared = cells.findIndex(({ text }, at) => text === rowText && at !== column && at !== nameColumn)
+      const offers = inCell(cell, where, (value, attribute, more) => {
+        const shared = cells.findIndex(({ text }, at) => text === more?.having && at !== column && at !== nameColumn)
         if (shared >= 0) return { cell: { row: byColumn(shared), column: headingOf(column) }, ...attribute }
+        if (more?.all) return { cell: { column: headingOf(column) }, ...attribute }
         const others = [...cells.keys()].filter(at => at !== column && at !== nameColumn && cells[at]?.text).slice(0, 3)
         const selectors = [...(name ? [name] : []), ...others.map(byColumn)].flatMap(row =>
           [{}, ...table.titles.slice(0, 1).map(title => ({ table: title }))].map(title => ({
@@ -170,7 +198,7 @@ function inTable(table: Table, rows: Row[], all: Table[]): Offer[] {
 function inCell(
   cell: Cell,
   where: Pick<Value, 'place' | 'label' | 'lines'>,
-  selectorFor: (value: Value, attribute: Pick<Selector, 'attribute'>, rowText?: string) => Selector | undefined,
+  selectorFor: (value: Value, attribute: Pick<Selector, 'attribute'>, rows?: Rows) => Selector | undefined,
 ): Offer[] {
   const { text, titles = [], colours = [] } = cell
   const attributes = [
@@ -181,7 +209,7 @@ function inCell(
   return attributes.flatMap(attribute =>
     valuesOfCell(cell, attribute, where).map(value => ({
       value,
-      selector: (rowText?: string) => selectorFor(value, attribute ? { attribute } : {}, rowText),
+      selector: (rows?: Rows) => selectorFor(value, attribute ? { attribute } : {}, rows),
     })),
   )
 }

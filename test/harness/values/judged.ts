@@ -3,9 +3,10 @@ import { parse } from 'yaml'
 import { judge } from '../../../harness/sources/judge.ts'
 import { namedCheck } from '../../../harness/sources/keys.ts'
 import { trioWith } from '../systems/generic/trio.ts'
+import { nodeOf } from '../../../harness/own-commands.ts'
 
 export const target = trioWith('endpoints: { web: "http://127.0.0.1/" }')
-export const place = { node: target.nodes[1], primary: target.nodes[0] }
+export const place = { node: nodeOf(target, 'n2'), primary: nodeOf(target, 'n1') }
 
 export const checkOf = keys => namedCheck.parse(parse(`{ command: status, ${keys} }`))
 

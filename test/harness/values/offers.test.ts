@@ -1,0 +1,74 @@
+// The checks that Haywire offers for an output, and its notes on text matches.
+import { expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { listingOf } from '../../../app/cli/try/values.ts'
+import { ambiguityIn } from '../../../harness/sources/ambiguity.ts'
+import { checkOf, judged, place } from './judged.ts'
+import * as outputs from './outputs.ts'
+
+const listed = (text, source = {}) => listingOf({ command: 'status', ...source }, { output: { text } }, place)
+const odd = JSON.stringify({ 'a "b"': ["it's: 1, # 2", 'Yes', '', '1.10', 'null'], list: [{ id: 'x"y', on: 1 }] })
+
+test.for([...Object.entries(outputs), ['odd characters', odd], ['one word', 'ACTIVE\n']])(
+  'each check for %s holds, and reads just its value',
+  ([, text]) => {
+    const { values } = listed(text)
+    expect(values).not.toEqual([])
+    for (const { value, check } of values) {
+      const { command: _, ...keys } = parse(check)
+      const { answer, exact } = judged(JSON.stringify(keys).slice(1, -1), text)
+      expect([check, answer, exact.values.map(({ text }) => text)]).toEqual([check, true, [value]])
+    }
+  },
+)
+
+test('a secret is not listed', () => {
+  expect(JSON.stringify([listed(outputs.json), listed('User: admin\nPassword: tulip801')])).not.toContain('tulip801')
+})
+
+test('`expect` narrows a long list', () => {
+  const text = Array.from({ length: 300 }, (_, index) => `up{n="${index}"} 1`).join('\n') + '\nlag{n="a"} 3'
+  expect(listed(text).furtherValues).toBe(101)
+  expect(listed(text, { expect: ['lag'] }).values.map(({ check }) => check)).toEqual([
+    `{ command: status, metric: 'lag{n="a"}', equals: '3' }`,
+  ])
+})
+
+const noteOn = (keys, text) => ambiguityIn(checkOf(keys), { text }, place, same => same)
+
+test('the note on a text match says what is ambiguous, and offers the exact check', () => {
+  expect(noteOn('only: Replica, expect: streaming', outputs.members)).toBe(
+    'the text match "streaming" is ambiguous: it is in State of n3: streaming, but not in State of n2: start failed. ' +
+      'To read that value exactly, write `cell: { row: { Role: Replica }, column: State }, equals: streaming`',
+  )
+})
+
+test.for([
+  ['only: ^ha1, expect: up', outputs.interfaces],
+  ['only: n2, expect: online', outputs.json],
+  ['only: Replica, expect: streaming', outputs.members],
+])('%s holds on a broken cluster, and the first check in its note fails', ([keys, text]) => {
+  const [, offered] = /`(.+?)`/.exec(noteOn(keys, text))
+  expect([judged(keys, text).answer, judged(offered, text).answer]).toEqual([true, false])
+})
+
+test.for([
+  [
+    'expect: Started $HAYWIRE_PRIMARY',
+    outputs.resources,
+    'but not in column 3 of fence-a: Started n2; column 3 of vip',
+  ],
+  ['only: vip, expect: Started n1', '* vip  (ocf:heartbeat:IPaddr2):  Started n1 (UNCLEAN)', 'it is only a part of'],
+  ['expect: Active', 'Local: Active\nPeer: Active', '`field: Local, equals: Active` or `field: Peer, equals: Active`'],
+])('%s is ambiguous', ([keys, text, words]) => {
+  expect(noteOn(keys, text)).toContain(words)
+})
+
+test.for([
+  ["expect: 'Role: active'", 'Role: active\nPeer: up'],
+  ['expect: OK', 'OK'],
+  ['expect: Welcome', 'Welcome to the shop\nIt is open today'],
+  ['field: Local, equals: Active', 'Local: Active\nPeer: Active'],
+])('%s is not ambiguous', ([keys, text]) => {
+  expect(noteOn(keys, text)).toBeUndefined()
+})
