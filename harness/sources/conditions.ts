@@ -41,7 +41,7 @@ export function problemIn(check: NamedCheck, output: Output, judging: Judging): 
   if (missing !== undefined)
     return judgesValue(missing, check, judging)
       ? `did not show ${quoted(missing)} in what \`extract\` finds: ${near(extract ?? '')}${ifElsewhere(missing, output)}`
-      : `did not show ${quoted(missing)}, but ${near(missing)}`
+      : `did not show ${quoted(missing)}, but ${near(missing)}${check.url ? ifInCode(missing, output) : ''}`
   // A command that prints nothing lacks every text.
   if (absent && isEmpty) return 'showed nothing'
   const present = absentTextIn(check, output, judging)
@@ -79,6 +79,13 @@ function searchedIn(words: string, source: Source, output: Output, judging: Judg
     return valuesIn(source, output, judging).map(value => [value, withFullNames(value, judging.nodes)])
   const declared = hasVersion(words) ? [selected(output.versions ?? '', source, judging)] : []
   return [[...spellingsOf(source, output, judging), ...declared]]
+}
+
+function ifInCode(words: string, { markup = '', text }: Output): string {
+  const attribute = text.includes(words)
+    ? undefined
+    : markup.match(/(?<=\s)[\w-]{1,40}="[^"<>]{1,80}"/g)?.find(one => hasWords(one, words))
+  return attribute ? ` (to look for it in the HTML code, expect '${attribute}')` : ''
 }
 
 function ifElsewhere(words: string, output: Output): string {

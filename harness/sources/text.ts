@@ -28,10 +28,15 @@ export function nodeIn(text: string, nodes: readonly NamedNode[]): string | unde
 /** What the first group of each match names: `node-1`, or `node-1 and node-2`. Undefined if nothing matches. */
 export function primaryIn(text: string, pattern: string, nodes: readonly TargetNode[]): string | undefined {
   const shown = displayed(text)
+  const known = new Map<string, string | undefined>()
+  const nameIn = (item: string): string | undefined => {
+    if (!known.has(item)) known.set(item, nodeIn(item, nodes))
+    return known.get(item)
+  }
   const named = [...shown.matchAll(new RegExp(pattern, 'dgm'))].flatMap(({ 1: group, indices }) => {
     if (!group) return []
-    const listed = listAround(shown, indices?.[1]?.[0] ?? 0).map(item => nodeIn(item, nodes))
-    return [nodeIn(group, nodes) ?? quoted(group), ...(listed.every(name => name !== undefined) ? listed : [])]
+    const listed = listAround(shown, indices?.[1]?.[0] ?? 0).map(nameIn)
+    return [nameIn(group) ?? quoted(group), ...(listed.every(name => name !== undefined) ? listed : [])]
   })
   return [...new Set(named)].sort().join(' and ') || undefined
 }

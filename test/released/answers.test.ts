@@ -60,6 +60,12 @@ describe('if a yes could hide a broken cluster, the message has the edit that re
       edit: { extract: undefined },
     },
     {
+      check: { url: '$OUTPUT', expect: 'active' },
+      healthy: '<p data-role="active">fw-a',
+      problem: `did not show "active", but "fw-a" (to look for it in the HTML code, expect 'data-role="active"')`,
+      edit: { expect: 'data-role="active"' },
+    },
+    {
       check: { clientCommand: 'lines=$(grep ERROR "$OUTPUT")\ntest -z "$lines"' },
       healthy: 'all fine',
       problem: 'exited 1 at line 1 of its script (if that line may fail, end it with `|| true`)',

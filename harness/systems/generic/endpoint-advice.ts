@@ -72,6 +72,8 @@ export function adviceOnStatus(status: number, { http }: Endpoint): string | und
     return `If the server requires a client certificate, add ${clientCertificate()}`
   if (status >= 300 && status < 400)
     return `Use the URL that it redirects to, or accept the redirect itself with \`acceptStatus: [${status}]\``
+  if (status >= 200 && status < 300 && http?.expect && !http.server)
+    return '`expect` finds whole words that are displayed; to look in the HTML code, include markup: `class="ok"`'
   return undefined
 }
 

@@ -222,3 +222,20 @@ test.for([
 ])('the role in %j, with expect %j and absent %j: %s', ([text, words, absent, answer]) => {
   expect(judged(text, { expect: words, absent }, { isRole: true }).answer).toBe(answer)
 })
+
+test.for([
+  ['2001:0DB8:0:0:0:0:0:10', { expect: '2001:db8::10' }, true],
+  ['via 2001:db8::10', { expect: 'via 2001:db8:0::0010' }, true],
+  ['2001:db8:0:0:0:0:0:10:5432', { expect: '2001:db8::10' }, true],
+  ['not 2001:db8:0::10', { expect: '2001:db8::10' }, false],
+  ['2001:db8::1', { expect: '::1' }, false],
+  ['2001:db8::10::', { expect: '2001:db8::1' }, false],
+  ['2001:DB8::0010/64', { absent: '2001:db8::10' }, false],
+  ['2001:db8::10:1/64', { absent: '2001:db8::10' }, true],
+  ['2001:db8::10:443', { absent: '2001:db8::10' }, null],
+  ['SHA1 50:06:01:60:3b:20:19:a4:77', { expect: '50:06:01:60:3b:20:19:a4' }, true],
+  ['2001:db8::10 down\n2001:db8::10:1 up', { only: '$HAYWIRE_VALUE_VIP', expect: 'up' }, false],
+  ['2001:db8::10 up\n2001:db8::10:1 down', { ignore: '$HAYWIRE_VALUE_VIP', absent: 'down' }, false],
+])('an IPv6 address is matched whole, in any spelling: %j, %j: %s', ([text, source, answer]) => {
+  expect(judged(text, source, { place: { variables: { HAYWIRE_VALUE_VIP: '2001:db8::10' } } }).answer).toBe(answer)
+})

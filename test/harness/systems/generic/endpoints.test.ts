@@ -37,7 +37,7 @@ describe('HTTP', () => {
     ['long', 'expect: served by', undefined],
     ['endless', 'expect: served by', undefined],
     ['truncated', 'expect: served by', 'gives no answer: truncated'],
-    ['sorry', 'expect: served by', 'answers 200 without the expected text'],
+    ['sorry', 'expect: served by', expect.stringMatching(/^answers 200 without the expected text\. .* whole words/)],
     ['', "answeredBy: 'by (\\S+)'", undefined],
     ['sorry', "answeredBy: 'by (\\S+)'", 'answers 200 with text that instancePattern does not match'],
     ['to/page', 'expect: served by', undefined],
