@@ -9,6 +9,7 @@ import type { Readable } from '../values/selection.ts'
 /** Completes the sentence `the endpoint answers …`. Undefined if the values are right, or none are expected. */
 export function wrongValueIn(output: Readable, read: ExactRead | undefined): string | undefined {
   if (!read) return undefined
-  const { answer, said } = compare(select(read, output), read, { isSecret: secretsIn(output) })
-  return answer ? undefined : `with a reply that ${withoutSecrets(said)}`
+  const selection = select(read, output)
+  if (compare(selection, read).answer) return undefined
+  return `with a reply that ${withoutSecrets(compare(selection, read, { isSecret: secretsIn(output) }).said)}`
 }

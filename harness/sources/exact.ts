@@ -81,7 +81,8 @@ function whyUnsure(
     return undecodable(output)
   const noAnswer = !isAffirmed && (isLoose || values.length === 0) && whyNoAnswer(source, output, judging, false)
   if (noAnswer) return noAnswer
-  if (lacksExitCode && isLoose && !isAffirmed && (answer ? hasComparison(source) : judging.isRole && !source.noneOf))
+  const mayBeError = lacksExitCode || source.exitCode === 'any' || source.page !== undefined
+  if (mayBeError && isLoose && !isAffirmed && (answer ? hasComparison(source) : judging.isRole && !source.noneOf))
     return `${said}, which may be an error message: select a \`field\`, or name a heading or the good values`
   if (!answer || extract === undefined) return undefined
   const wholes = new Set(values.map(({ whole = '' }) => whole))

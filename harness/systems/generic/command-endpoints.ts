@@ -23,6 +23,8 @@ import { hasExpectedText } from '../../probes/expected-text.ts'
 import { ableToFail } from '../../text/strict-script.ts'
 import { noAnswerIn } from '../../text/no-answer.ts'
 import { wrongValueIn } from '../../probes/expected-values.ts'
+import { redactorFor } from '../../access/secrets.ts'
+import { ambiguityIn } from '../../sources/ambiguity.ts'
 
 /** Each run starts processes on this host. */
 const everyMs = 1000
@@ -65,6 +67,10 @@ export function measuredEndpoints(target: GenericTarget): RepeatedCommand[] {
             hasExpectedText(stdout, expect, command) &&
             !wrongValueIn({ text: stdout }, exactReadOf(endpoint)),
         ),
+      ambiguityIn: ({ stdout }) =>
+        expect
+          ? ambiguityIn({ ...exactReadOf(endpoint), expect: [expect] }, { text: stdout }, {}, redactorFor(target))
+          : undefined,
       limitMs: answerMs,
     }
     return onAnyNode

@@ -18,6 +18,7 @@ import { upstreamOf } from '../../../harness/systems/generic/replication/upstrea
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
 import { untilEnd } from '../../until-end.ts'
+import { calibrationTrials } from '../../../harness/systems/generic/sampler/calibration.ts'
 
 const web = 'endpoints: { web: "http://127.0.0.1/" }'
 
@@ -27,8 +28,8 @@ function targetWith(keys) {
   return readTargetText(Buffer.from(text), 'lab.yaml')
 }
 
-function accessWith(keys) {
-  const memory = new MemoryCluster({ root: localShell, target: targetWith(`${web}\n${keys}`) })
+function accessWith(keys, endpoints = web) {
+  const memory = new MemoryCluster({ root: localShell, target: targetWith(`${endpoints}\n${keys}`) })
   return Object.assign(memory, { readSource: withSources(memory).readSource })
 }
 
@@ -60,6 +61,23 @@ test('so does a TCP endpoint, and a command', async () => {
     expect(await whyClosed(`${endpoint}, field: Mode, equals: follower`)).toBeUndefined()
     expect(await whyClosed(`${endpoint}, field: Mode, equals: leader`)).toContain('Mode: follower, expected leader')
   }
+})
+
+test('a table in HTML is read too', async () => {
+  const server = createServer((_, response) => response.end('<html><table><tr><th>Part<th>State<tr><td>db<td>down'))
+  const url = `url: "http://127.0.0.1:${await portOf(server)}/"`
+  expect(await whyClosed(`${url}, cell: { row: db, column: State }, equals: up`)).toContain('State of db: down')
+})
+
+test('the calibration notes the ambiguous text matches of endpoints and roles', async () => {
+  const server = createServer((_, response) => response.end('{"db":"ok","cache":"ok"}'))
+  const access = accessWith(
+    `onNodes: { isPrimary: { ${printing('Local: up', 'Peer: up')}, expect: up } }`,
+    `endpoints: { web: { url: "http://127.0.0.1:${await portOf(server)}/", expect: ok } }`,
+  )
+  const said = await calibrationTrials(access.target)[0].see(access, untilEnd())
+  expect(said).toMatch(/^onNodes.isPrimary: the text match "up" is ambiguous: .*`field: Local, equals: up`/m)
+  expect(said).toMatch(/^endpoints.web: the text match "ok" is ambiguous: .*`json: \$.db, equals: ok`/m)
 })
 
 test('role and health', async () => {

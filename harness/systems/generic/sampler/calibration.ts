@@ -13,22 +13,27 @@ import { statusCommandsOn, type RepeatedCommand } from './commands.ts'
 import { notInstalled } from './installed.ts'
 import { measureCommand, type Measurement } from './measure.ts'
 import { calibrationProbe, paceFor, pollRestMs, type Cost } from './pace.ts'
+import { endpointAmbiguities } from '../endpoint-ambiguity.ts'
 
 export async function calibrate(access: Access<GenericTarget>, signal: AbortSignal): Promise<Calibrated> {
   const { target } = access
-  const [status, endpoints] = await Promise.all([
+  const [status, endpoints, ambiguities] = await Promise.all([
     measureAll(access, statusCommandsOf(target), signal),
     measureAll(access, measuredEndpoints(target), signal),
+    endpointAmbiguities(access, signal),
   ])
   const others = await measureAll(access, featureCommandsOf(target, primaryIn(status, target)), signal)
   const measured = [...status, ...endpoints, ...others]
   return {
     problems: [...problemsIn(measured), ...(await notInstalled(access, signal))],
-    samples: measured.map(one => ({
-      probe: calibrationProbe,
-      ...(one.node && { node: one.node }),
-      value: calibrationOf(one, measured),
-    })),
+    samples: [
+      ...measured.map(one => ({
+        probe: calibrationProbe,
+        ...(one.node && { node: one.node }),
+        value: calibrationOf(one, measured),
+      })),
+      ...ambiguities.map(value => ({ probe: calibrationProbe, value })),
+    ],
   }
 }
 
@@ -42,6 +47,7 @@ export function calibrationTrials(target: GenericTarget): CommandInspection<Gene
     )
     const costs = [...Map.groupBy(byNode.flat(), ({ key }) => key).values()]
       .map(all => all.reduce((most, one) => (one.cpuMs > most.cpuMs ? one : most)))
+      .filter(({ runs }) => runs > 0)
       .map(sayCost)
     return [
       ...costs,

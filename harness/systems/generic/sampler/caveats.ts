@@ -21,7 +21,7 @@ export function costCaveats(byNode: Calibration[][]): string[] {
   ]
 }
 
-/** About the sources that the test host asks in place of the sampler. */
+/** About the sources that the test host asks in place of the sampler, and about the endpoints' text matches. */
 export function remoteCaveats(byNode: Calibration[][]): string[] {
   const everyMs = rolePeriodMs(byNode.flat().filter(({ fromHost }) => fromHost))
   const byKey = new Map(byNode.flat().flatMap(({ key, ambiguity }) => (ambiguity ? [[key, ambiguity]] : [])))

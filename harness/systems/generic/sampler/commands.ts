@@ -20,6 +20,8 @@ export interface RepeatedCommand {
   env?: Record<string, string>
   /** the part of a run that verdicts rest on; by default, whether it exits 0 */
   answerIn?: (ran: Ran) => string
+  /** why that answer may rest on the wrong value */
+  ambiguityIn?: (ran: Ran) => string | undefined
   /** what a message may show of its output */
   shown?: (printed: string) => string
   /** set if its timeout is fixed, because a later answer counts as an outage */

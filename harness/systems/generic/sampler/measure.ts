@@ -55,7 +55,7 @@ export async function measureCommand(
     cpuMs: mean('cpuMs'),
     tookMs: mean('tookMs'),
     ...(problem && { problem }),
-    ambiguity: runs[0]?.ambiguity?.(),
+    ambiguity: runs[0]?.code === 0 ? (runs[0].ambiguity?.() ?? asked.ambiguityIn?.(runs[0])) : undefined,
   }
 }
 
