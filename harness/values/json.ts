@@ -1,6 +1,5 @@
 // Selects values by JSONPath (RFC 9535), and tells an empty list from a path that leads nowhere.
 import type { JSONPathNode, JSONValue, jsonpath } from 'json-p3'
-import { textOf } from '../text/error-text.ts'
 import { library } from './libraries.ts'
 import { absent, doubted, isNameKey, sayNames, sayText, type Selection, type Value } from './selection.ts'
 
@@ -12,7 +11,7 @@ export function jsonPathMistake(path: string): string | undefined {
     library('json-p3').compile(path)
     return undefined
   } catch (error) {
-    return `must be a JSONPath such as $.nodes[?@.name=="db-1"].state: ${textOf(error)}`
+    return `must be a JSONPath such as $.nodes[?@.name=="db-1"].state: ${(error as Error).message}`
   }
 }
 

@@ -1,6 +1,5 @@
 // Selects values by XPath, and tells an empty list from a path that leads nowhere.
 import type { Attr, Document, Element, Node } from 'slimdom'
-import { textOf } from '../text/error-text.ts'
 import { inOneLine } from '../text/words.ts'
 import { library } from './libraries.ts'
 import {
@@ -23,8 +22,8 @@ export function xpathMistake(path: string): string | undefined {
     onNothing(path)
     return undefined
   } catch (error) {
-    const [, why = ''] = /XPST\d+:? *(.*)/.exec(textOf(error)) ?? []
-    return /XPST/.test(textOf(error))
+    const [, why = ''] = /XPST\d+:? *(.*)/.exec((error as Error).message) ?? []
+    return /XPST/.test((error as Error).message)
       ? `must be an XPath such as //node[@name="db-1"]/@state: ${why.replace(/\. Expected.*/, '')}`
       : undefined
   }
