@@ -13,6 +13,8 @@ export interface SourceOptions extends Purpose {
   primary?: string | TargetNode | undefined
   /** further placeholders, whose names begin with HAYWIRE_ */
   variables?: Record<string, string> | undefined
+  /** remembered values that its output must not show, not even in a shortened quotation */
+  secrets?: string[] | undefined
   /** applies if the source has no `timeout` */
   limitMs?: number | undefined
 }

@@ -24,9 +24,10 @@ export function secretsOf(target: object): string[] {
   })
 }
 
-/** Removes those secrets from a text. */
-export function redactorFor(target: object): (text: string) => string {
-  const secrets = secretsOf(target).filter(secret => secret !== '')
+/** Removes those secrets from a text, and the `remembered` ones, also as a URL has them. */
+export function redactorFor(target: object, remembered: string[] = []): (text: string) => string {
+  const encoded = remembered.map(secret => encodeURIComponent(secret.toWellFormed()))
+  const secrets = [...secretsOf(target), ...remembered, ...encoded].filter(secret => secret !== '')
   return text => secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
 }
 

@@ -1,6 +1,6 @@
 // The one judge: it says yes, no or unknown about the output of a source. "No" needs evidence as much as "yes" does.
 import { redactorFor } from '../access/secrets.ts'
-import type { Purpose, SourceResult } from '../source-result.ts'
+import type { Purpose, SourceOptions, SourceResult } from '../source-result.ts'
 import type { Target } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
@@ -21,11 +21,11 @@ export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductErro
 export function judge(
   source: NamedCheck,
   output: Output,
-  { place, target, ...purpose }: Purpose & { place: Place; target: Target },
+  { place, target, secrets, ...purpose }: Purpose & Pick<SourceOptions, 'secrets'> & { place: Place; target: Target },
 ): SourceResult {
   const { text, masked = text, errors = '' } = output
   // The source may be a scenario's own, with secrets that the target does not name.
-  const redacted = redactorFor([target, source])
+  const redacted = redactorFor([target, source], secrets)
   const safe = (words: string): string => withoutSecrets(redacted(words))
   const shown = asEvidence(redacted(displayed(`${masked}\n${errors}`)))
   const judging = { ...purpose, place, shown, nodes: target.nodes }

@@ -37,7 +37,7 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
         // Samples and heals tell an unreachable node from a broken connection.
         throw error instanceof AccessError && error.cause instanceof AccessError ? error.cause : error
       })
-      return judge(source, output, { place, target, isAction, isRole, isValue })
+      return judge(source, output, { place, target, secrets: options.secrets, isAction, isRole, isValue })
     },
     async close() {
       await Promise.all([access.close(), shared ? undefined : browser.close()])

@@ -23,8 +23,10 @@ export function requireConsent(trials: Trial[], target: Target, yes: string | un
   const { name, nodes, compose, kubernetes } = target
   if (yes === name) return
   if (yes !== undefined) throw new ExitError(exitCodes.usage, `--yes names ${yes}, but the target is ${name}`)
-  const unsure = trials.flatMap(({ step, skipped }) => {
-    const source = skipped ? undefined : sourceOf(step, target)
+  const sources = trials.flatMap(({ step, skipped }) =>
+    skipped ? [] : [sourceOf(step, target), step.prove && longForm(step.prove)].map(source => ({ step, source })),
+  )
+  const unsure = sources.flatMap(({ step, source }) => {
     if (!source || declarationsOf(source, target).length > 0) return []
     // Their values may be secrets.
     const headers = Object.keys(source.headers ?? {}).map(header => `, with the header ${header}`)

@@ -166,7 +166,7 @@ async function ask(called: 'undo' | 'prove', change: StepChange, { access, signa
   try {
     const acting = isAction && { isAction, hasProof: proof !== undefined, limitMs: actionLimitMs }
     const node = place.node ?? runsOn
-    const read = await readSource(source, { ...place, node, access, signal, runsOn, called, ...acting })
+    const read = await readSource(source, { ...place, node, access, signal, runsOn, called, secrets, ...acting })
     const [own, primary] = [node, place.primary].map(name => (name ? machineNamed(name, access.target) : undefined))
     const result = proof ? read : unlessRefused(read, source, { ...place, node: own, primary })
     return { result, hasRun: read.output.connection !== 'refused', say }

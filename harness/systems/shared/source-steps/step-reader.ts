@@ -1,5 +1,5 @@
 // Reads the source of one step on its nodes, and turns the answers into one poll with its evidence.
-import { secretsOf } from '../../../access/secrets.ts'
+import { redactorFor } from '../../../access/secrets.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import type { StepCluster } from '../../../scenario/source-steps.ts'
 import { unnoted } from '../../../scenario/steps/notes.ts'
@@ -41,10 +41,7 @@ export class StepReader {
   }
 
   readonly redacted = (text: string): string =>
-    [...secretsOf({ ...this.target, step: this.source } as Target), ...this.#parts.secrets]
-      .filter(secret => secret !== '')
-      .flatMap(secret => [secret, encodeURIComponent(secret.toWellFormed())])
-      .reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
+    redactorFor({ ...this.target, step: this.source }, this.#parts.secrets)(text)
 
   /** Undefined if it needs the primary, and there is not exactly one. */
   async places(signal: AbortSignal): Promise<Place[] | undefined> {
@@ -79,6 +76,7 @@ export class StepReader {
       ...(runsOn !== undefined && { node: place.node ?? runsOn, runsOn }),
       access: this.#parts.driver.cluster.access,
       called: 'the step',
+      secrets: this.#parts.secrets,
       signal,
       isValue: this.#use === 'read',
       ...(this.#use === 'run' && { isAction: true, hasProof, limitMs: actionLimitMs }),

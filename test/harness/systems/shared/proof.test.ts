@@ -1,9 +1,12 @@
 // A step's `prove`: on nodes whose state is a file each, on a console that answers in Chinese, and on an API.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { redactRun } from '../../../../app/targets/redaction.ts'
 import { readHistory } from '../../../../harness/history/history.ts'
 import { unprovenUndosIn } from '../../../../reports/verdict/remaining-changes.ts'
+import { context, stateHome } from '../../../doomed.ts'
+import { temporaryFolder } from '../../../reports/literal.ts'
 import { portOf } from '../../probes/listening.ts'
 import { accessWith, consoleOf, startAppliance } from '../generic/appliances/appliance.ts'
 import { lab } from './step-lab.ts'
@@ -218,8 +221,8 @@ describe('on an API', () => {
     })
     const made = lab()
     const origin = `http://127.0.0.1:${await portOf(server)}`
-    await made.t.read({ url: `${origin}/login`, extract: '"id":"(\\w+)"' }, { name: 'id', isToken: true })
-    await made.t.read({ url: `${origin}/login`, extract: '"next":"([^"]+)"' }, { name: 'name' })
+    await made.t.read({ url: `${origin}/login`, json: '$.next' }, { name: 'name' })
+    await made.t.read({ url: `${origin}/login`, json: '$.id' }, { name: 'id', isToken: true })
     const prove = { url: `${origin}/$HAYWIRE_VALUE_NAME`, headers: { Authorization: 'Bearer $HAYWIRE_VALUE_ID' } }
     const create = () =>
       made.t.run({ ...prove, method: 'PUT' }, { prove, undo: { ...prove, method: 'DELETE' }, within })
@@ -232,7 +235,19 @@ describe('on an API', () => {
     expect([...snapshots]).toEqual(['/nightly', '/nightly%232'])
     expect([(await heal()).left, [...snapshots]]).toEqual([[], ['/nightly']])
     expect(JSON.stringify(readHistory(`${files.folder}/history.jsonl`))).not.toContain('abc123')
-    expect(files.journal.read().secrets).toContain('abc123')
+  })
+
+  test('a token that an earlier step has shown is redacted from the folder', async () => {
+    const { create, heal, files, access } = await api()
+    await create()
+    await heal()
+    context(files.folder, access.target)
+    stateHome(temporaryFolder())
+    redactRun(files.folder)
+    const kept = readdirSync(files.folder, { recursive: true, withFileTypes: true }).filter(one => one.isFile())
+    const texts = kept.map(({ parentPath, name }) => readFileSync(`${parentPath}/${name}`, 'utf8'))
+    expect(texts.filter(text => text.includes('abc123'))).toEqual([])
+    expect(texts.filter(text => text.includes('{"id":"[redacted]"'))).toHaveLength(1)
   })
 
   test('an error of the server is not a no', async () => {
