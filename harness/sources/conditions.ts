@@ -22,6 +22,8 @@ export interface Judging extends Purpose {
   /** the output without secrets */
   shown: string
   nodes: readonly TargetNode[]
+  /** an exact read follows, which needs values that an error message lacks */
+  isBesideExactRead?: boolean
 }
 
 /** Completes the sentence `node-1 …`; undefined if the output is as expected. */

@@ -17,7 +17,7 @@ import { hasWords } from '../text/words.ts'
 export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judging): string | undefined {
   const { text, errors = '', incomplete, lacksExitCode } = output
   const { expect, absent, primary, only, exitCode, acceptStatus } = source
-  const { shown, isAction, isValue, place } = judging
+  const { shown, isAction, isValue, isBesideExactRead, place } = judging
   if (passesOnLoginPage(source, output, judging))
     return 'has a login page that passes too: log in, and set `expect` to a text that appears only after the login'
   for (const { holds } of comparisonsIn(source, output, judging))
@@ -25,7 +25,7 @@ export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judgi
   const doubt = isAction ? undefined : (whyCut(source, output, judging) ?? whyContradicted(source, output, judging))
   if (doubt !== undefined) return doubt
   // Any text of a console may be an error message. What an action has done is proven separately.
-  if (lacksExitCode && !expectsText(source) && !isAction && !isValue) return provesNothing(shown)
+  if (lacksExitCode && !expectsText(source) && !isAction && !isValue && !isBesideExactRead) return provesNothing(shown)
   // The rest concerns what would also hold if a part of the output were missing.
   if (!absent && !isValue) return undefined
   if (isUndecodable(selected(text, source, { place }))) return undecodable(output)

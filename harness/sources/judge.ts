@@ -97,7 +97,7 @@ export function withComplaintJudged(output: Output, { expect }: Source, place: P
 
 /** `Peer: Stopped` does not deny `Local: Active`. But `Local: Standby` denies `Active`, and so does `Active (held)`. */
 function hasClaimBeside(denial: string, source: Source, output: Output, judging: Judging): boolean {
-  if (isExact(source)) return exactAnswer(source, output, judging)?.answer === true
+  if (isExact(source)) return exactAnswer(source, withoutErrors(output), judging)?.answer === true
   const claims = source.expect?.map(words => filledIn(words, judging.place))
   const hasLabel = (words: string): boolean => /[:=]/.test(words)
   if (!claims || (hasLabel(denial) && !claims.some(hasLabel))) return false
@@ -110,10 +110,14 @@ function hasClaimBeside(denial: string, source: Source, output: Output, judging:
 function answerToReading(source: NamedCheck, read: Output, judging: Judging): Judgement {
   if (!isExact(source)) return textAnswer(source, read, judging)
   const { expect, absent, only, ignore, exitCode, acceptStatus } = source
-  const matched = (): Judgement => textAnswer({ expect, absent, only, ignore, exitCode, acceptStatus }, read, judging)
-  if ((expect ?? absent) === undefined) return exactAnswer(source, read, judging) ?? matched()
-  const said = matched()
-  return (said.answer && exactAnswer(source, { ...read, failure: undefined, complaint: undefined }, judging)) || said
+  const texts = { expect, absent, only, ignore, exitCode, acceptStatus }
+  if ((expect ?? absent) === undefined) return exactAnswer(source, read, judging) ?? textAnswer(texts, read, judging)
+  const said = textAnswer(texts, read, { ...judging, isBesideExactRead: true })
+  return (said.answer && exactAnswer(source, withoutErrors(read), judging)) || said
+}
+
+function withoutErrors(output: Output): Output {
+  return { ...output, failure: undefined, complaint: undefined }
 }
 
 function textAnswer(source: NamedCheck, read: Output, judging: Judging): Judgement {
