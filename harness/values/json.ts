@@ -87,8 +87,22 @@ function itemsOf(value: JSONValue): JSONValue[] | undefined {
 /** A list may have no such item. A missing key, or anything else in place of a list, says nothing. */
 function mayLack(segment: Segment, { value }: JSONPathNode): boolean {
   const { NameSelector, IndexSelector } = library('json-p3').jsonpath.selectors
-  if (segment.toString().startsWith('..') || segment.selectors.some(one => one instanceof NameSelector)) return false
+  if (segment.selectors.some(one => one instanceof NameSelector)) return false
+  if (isDescendant(segment) && !segment.selectors.every(isComparison)) return false
   return segment.selectors.some(one => one instanceof IndexSelector) ? Array.isArray(value) : Boolean(itemsOf(value))
+}
+
+function isDescendant(segment: Segment): boolean {
+  return segment.toString().startsWith('..')
+}
+
+/** Its key shows that the items are there, even if none has the value. */
+function isComparison(selector: Segment['selectors'][number]): boolean {
+  const { expressions, selectors } = library('json-p3').jsonpath
+  return (
+    selector instanceof selectors.FilterSelector &&
+    selector.expression.expression instanceof expressions.InfixExpression
+  )
 }
 
 function picksItems({ selectors }: Segment): boolean {
@@ -102,9 +116,11 @@ function sayContent(value: JSONValue): string {
 }
 
 /** A filter matches nothing for the wrong reason if no item has its key, or if only the letter case differs. */
-function whyNoMatch({ selectors }: Segment, lists: JSONPathNode[]): string | undefined {
-  const { expressions, selectors: kinds } = library('json-p3').jsonpath
-  const items = lists.flatMap(({ value }) => itemsOf(value) ?? [])
+function whyNoMatch(segment: Segment, lists: JSONPathNode[]): string | undefined {
+  const { expressions, selectors: kinds, query } = library('json-p3').jsonpath
+  const items = lists.flatMap(({ value }) =>
+    isDescendant(segment) ? query('$..*', value).values() : (itemsOf(value) ?? []),
+  )
   const whyNot = (expression: Expression): string | undefined => {
     if (expression instanceof expressions.LogicalExpression) return whyNot(expression.expression)
     if (!(expression instanceof expressions.InfixExpression)) return undefined
@@ -125,5 +141,5 @@ function whyNoMatch({ selectors }: Segment, lists: JSONPathNode[]): string | und
       : `has ${key.toString()} as ${JSON.stringify(alike).slice(0, 80)}, which the filter writes in another way`
   }
   if (items.length === 0) return undefined
-  return selectors.flatMap(one => (one instanceof kinds.FilterSelector && whyNot(one.expression)) || [])[0]
+  return segment.selectors.flatMap(one => (one instanceof kinds.FilterSelector && whyNot(one.expression)) || [])[0]
 }
