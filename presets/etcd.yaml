@@ -4,7 +4,7 @@ recognize: (^|/)etcd($|[ :@])|^ETCD_INITIAL_CLUSTER$
 endpoints:
   client: tcp://NODE:2379
   # This page reads through Raft, so it fails without a leader. It is a command because the scheme is not known here.
-  health: { command: 'eval "$ETCD_FUNCTIONS"; page health "$HAYWIRE_ADDRESS"', expect: '"true"' }
+  health: { command: 'eval "$ETCD_FUNCTIONS"; page health "$HAYWIRE_ADDRESS"', json: $.health, equals: true }
 onNodes:
   env:
     ETCD_FUNCTIONS: &functions |

@@ -13,9 +13,9 @@ onNodes:
 inSync:
   licence: { command: cat /etc/shop/licence, ignore: '^Installed on' }
 checks:
-  status-page: { url: http://NODE/status, primary: '^(\S+)$' }
-  vip-on-primary: { command: ip -brief address, on: primary, expect: 192.0.2.10 }
-  vip-not-on-standby: { command: ip -brief address, on: standbys, absent: 192.0.2.10, when: [before, after] }
+  status-page: { url: http://NODE/status, equals: $HAYWIRE_PRIMARY }
+  vip-on-primary: { command: ip -json address, json: &vip '$..[?@.local=="192.0.2.10"].local', count: 1, on: primary }
+  vip-not-on-standby: { command: ip -json address, json: *vip, count: 0, on: standbys, when: [before, after] }
 guarantees: [no-automatic-failback]
 versionCommand: dpkg-query -Wf '${Version}' keepalived
 upgrade:

@@ -30,22 +30,43 @@ inSync:
     command: cibadmin --query --scope resources && cibadmin --query --scope constraints
     ignore: haywire-switchover # a switchover adds it; the check no-move-left sees that it is removed
 checks:
-  # crm_mon prints `Promoted: [ db-1 ]`, but `Promoted db-1 (unmanaged)` in maintenance mode.
-  crm-mon: { command: crm_mon -1, expect: partition with quorum, primary: 'Promoted\W+(db-\d)' }
+  crm-mon:
+    command: &status crm_mon --output-as=xml
+    xpath: //resource[@role="Promoted"]/node/@name
+    equals: $HAYWIRE_PRIMARY
+  quorum: { command: *status, xpath: //current_dc/@with_quorum, equals: true, when: [before, during, after] }
+  quorum-loss: { command: *status, xpath: //current_dc/@with_quorum, equals: false, when: no-quorum }
+  # The page shows `Promoted: [ db-1 ]`, but `Promoted db-1 (unmanaged)` in maintenance mode.
   status-page:
     page: http://192.0.2.10/
     login: &status-login { user: admin, password: 'file:page-password' }
-    expect: partition with quorum
-    primary: 'Promoted\W+(db-\d)'
-  vip-on-primary: { command: ip -brief address, on: primary, expect: 192.0.2.10 }
+    only: Promoted
+    extract: (db-\d+)
+    equals: $HAYWIRE_PRIMARY
+  quorum-page:
+    page: http://192.0.2.10/
+    field: Current DC
+    extract: partition (.+)
+    equals: with quorum
+    when: [before, during, after]
+  quorum-loss-page:
+    page: http://NODE/
+    login: *status-login
+    field: Current DC
+    extract: partition (.+)
+    equals: WITHOUT quorum
+    when: no-quorum
+  vip-on-primary: { command: ip -json address, json: '$..[?@.local=="192.0.2.10"].local', count: 1, on: primary }
   replication-page:
     page: http://NODE/adminer?pgsql=127.0.0.1&username=admin&db=postgres&ns=public&select=upstream
     loginSteps: *adminer-login
+    cell: { row: { status: streaming }, column: sender_host }
+    equals: $HAYWIRE_PRIMARY
     on: standbys
-    expect: streaming $HAYWIRE_PRIMARY
-  quorum-loss: { command: crm_mon -1, expect: partition WITHOUT quorum, when: no-quorum }
-  quorum-loss-page: { page: http://NODE/, login: *status-login, expect: partition WITHOUT quorum, when: no-quorum }
-  no-move-left: { command: cibadmin --query --scope constraints, absent: haywire-switchover }
+  no-move-left:
+    command: cibadmin --query --scope constraints
+    xpath: /constraints/rsc_location[@id="haywire-switchover"]
+    count: 0
 guarantees:
   [always-fences, no-primary-without-quorum, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }

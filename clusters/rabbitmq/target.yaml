@@ -20,7 +20,9 @@ checks:
       - { fill: Password, with: 'file:ui-password' }
       - { click: Login }
     on: standbys
-    primary: 'Leader (\S+)'
+    field: Leader
+    extract: rabbit@(.+)
+    equals: $HAYWIRE_PRIMARY
   paused-in-minority:
     command: curl -sS -m 5 http://127.0.0.1:15672/
     exitCode: 7

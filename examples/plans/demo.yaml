@@ -10,13 +10,19 @@ x-steps:
     title: The GUI at the VIP shows the new active server
     check:
       page: /admin/
-      steps: [{ click: High Availability Status }]
-      expect: [Degraded, Active Server public address ($HAYWIRE_PRIMARY_ADDRESS)]
+      steps: &ha-status [{ click: High Availability Status }]
+      extract: Active Server\s+public address \((\S+)\)
+      equals: $HAYWIRE_PRIMARY_ADDRESS
+    within: 30s
+    since: step
+  - &gui-shows-loss
+    title: It shows that the heartbeat is lost
+    check: { page: /admin/, steps: *ha-status, field: Connection status, equals: Disconnected }
     within: 30s
     since: step
   - &replication-turned
     title: It now replicates from the other server
-    check: { command: ha_status, expect: replication slave - Replicating from $HAYWIRE_PRIMARY }
+    check: { command: ha_status, extract: 'Replicating from (\S+)', equals: $HAYWIRE_PRIMARY }
     on: standby
 cases:
   - id: TC-1
@@ -34,12 +40,16 @@ cases:
         do:
           page: /admin/
           steps: [{ click: Synchronization }, { click: Actions, beside: Default }, { click: Synchronize }]
-      - title: Note the result
+      - title: Note its time
         remember: synchronization
-        from: { page: /admin/, steps: [{ click: Synchronization }], only: '^Default.*Successful' }
+        from:
+          page: /admin/
+          steps: [{ click: Synchronization }]
+          cell: { row: { Name: Default, Alerts: Synchronization Successful }, column: Last Synchronization }
         within: 30s
       - { title: Power the active server off, fault: power-off, on: primary, as: lost }
       - *gui-shows-takeover
+      - *gui-shows-loss
       - { title: It shows the same licence synchronization, compare: synchronization }
       - { title: Power the lost server on, heal: lost }
       - *replication-turned
@@ -51,5 +61,6 @@ cases:
     steps:
       - { title: Cut the active server off all networks, fault: isolate, on: primary, as: cut }
       - *gui-shows-takeover
+      - *gui-shows-loss
       - { title: Reconnect the isolated server, heal: cut }
       - *replication-turned

@@ -12,6 +12,8 @@ faults:
     prove: crm_standby --query --quiet | grep -qw on
     undo: pcs node unstandby
     effect: stopped
+x-sources:
+  - &status { command: crm_mon --output-as=xml }
 cases:
   - id: PM-1
     title: The configuration is fit for production
@@ -19,9 +21,10 @@ cases:
     covers: [R-3]
     steps:
       - { title: Validate the configuration, check: { command: crm_verify --live-check }, on: primary }
-      - { title: Read the quorum, check: { command: corosync-quorumtool -s, expect: ['Quorate: Yes', 'Nodes: 3'] } }
+      - { title: Read the quorum, check: { command: corosync-quorumtool -s, field: Quorate, equals: 'Yes' } }
+      - { title: Count the nodes, check: { command: corosync-quorumtool -s, field: Nodes, equals: 3 } }
       - title: Each fence device runs
-        check: { command: crm_mon -1, expect: 'fence-$HAYWIRE_NODE (stonith:fence_redfish): Started' }
+        check: { <<: *status, xpath: '//resource[@id="fence-$HAYWIRE_NODE"][@failed="false"]/@role', equals: Started }
   - id: PM-2
     title: Planned switchover
     expected: The database and its VIP move, and no constraint is left behind
@@ -37,7 +40,7 @@ cases:
     covers: [R-1]
     steps:
       - { fault: standby-mode, on: primary, as: old }
-      - { check: { command: crm_mon -1, expect: 'Node $HAYWIRE_NODE_OLD: standby' }, on: primary }
+      - { check: { <<: *status, xpath: '//node[@standby="true"]/@name', equals: $HAYWIRE_NODE_OLD }, on: primary }
       - { heal: old }
       - { check: replication-page, within: 30s, since: step }
   - id: PM-4
@@ -46,7 +49,7 @@ cases:
     covers: [R-1]
     steps:
       - { fault: maintenance-mode, on: primary, service: stays }
-      - { check: { command: crm_mon -1, expect: Resource management is DISABLED } }
+      - { check: { <<: *status, xpath: //cluster_options/@maintenance-mode, equals: true } }
   - id: PM-5
     title: The database process is killed
     expected: Pacemaker recovers it without an administrator
@@ -66,7 +69,9 @@ cases:
           equals: $HAYWIRE_UNIQUE
         undo: crm_attribute --name acceptance-test --delete
       - { fault: power-off, on: primary, as: old }
-      - { check: { command: crm_mon -1, expect: 'OFFLINE: [ $HAYWIRE_NODE_OLD ]' }, within: 60s, since: fault old }
+      - check: { <<: *status, xpath: '//node[@online="false"][@unclean="false"]/@name', equals: $HAYWIRE_NODE_OLD }
+        within: 60s
+        since: fault old
       - { check: *changed }
       - { compare: licence }
       - { heal: old }
@@ -77,8 +82,8 @@ cases:
     covers: [R-3]
     steps:
       - { fault: power-off, on: standbys }
-      - { check: { command: crm_mon -1, expect: partition WITHOUT quorum }, within: 30s, since: fault }
-      - check: { command: crm_resource --locate --resource vip 2>&1, expect: is NOT running }
+      - { check: { <<: *status, xpath: //current_dc/@with_quorum, equals: false }, within: 30s, since: fault }
+      - check: { <<: *status, xpath: '//resource[@id="vip"]/@role', equals: Stopped }
         within: 90s
         since: fault
       - { heal: all }
@@ -87,4 +92,5 @@ cases:
     expected: The cluster is healthy, and the operators can see that
     steps:
       - { check: status-page }
+      - { check: quorum-page }
       - { manual: The operators have the address and the login of the status page }

@@ -4,13 +4,16 @@ plan: SSM On-Prem account synchronization during failover and failback
 limits: { outage: 60s } # The article states no limit.
 x-sources:
   - &ha-page { page: /admin/, steps: [{ click: High Availability Status }] }
-  - &active { <<: *ha-page, expect: Active Server public address ($HAYWIRE_PRIMARY_ADDRESS) }
-  - &normal { <<: *ha-page, expect: [Normal, 'status: Connected'] }
-  - &degraded { <<: *ha-page, expect: [Degraded, 'status: Disconnected'] }
+  - &active { <<: *ha-page, extract: 'Active Server\s+public address \((\S+)\)', equals: $HAYWIRE_PRIMARY_ADDRESS }
+  - &standby { <<: *ha-page, extract: 'Standby Server\s+public address \((\S+)\)' }
+  # The states of the cluster and of the heartbeat. A lost standby is marked as Degraded too.
+  - &states { <<: *ha-page, extract: '(?:^|status: )(Normal|Degraded|Connected|Disconnected)$' }
+  - &normal { <<: *states, oneOf: [Normal, Connected], count: 2 }
+  - &degraded { <<: *states, oneOf: [Degraded, Disconnected], count: 3 }
   - &sync-page { page: /admin/, steps: [{ click: Synchronization }] }
-  - &master { command: ha_status, expect: [replication master, streaming] }
-  - &slave { command: ha_status, expect: replication slave - Replicating from $HAYWIRE_PRIMARY }
-  - &stopped { command: ha_status, expect: cluster is not currently running }
+  - &master { command: ha_status, cell: { column: state }, equals: streaming }
+  - &slave { command: ha_status, extract: 'Replicating from (\S+)', equals: $HAYWIRE_PRIMARY }
+  - &stopped { command: ha_status, field: Error, equals: cluster is not currently running on this node }
   - &no-gui { clientCommand: 'curl -ksSI https://$HAYWIRE_ADDRESS:8443/', exitCode: 7 } # 7: connection refused
 cases:
   - id: HA
@@ -24,8 +27,12 @@ cases:
             page: /admin/,
             steps: [{ click: Synchronization }, { click: Actions, beside: Default }, { click: Synchronize }],
           }
-      - { title: It succeeds, check: { <<: *sync-page, expect: Synchronization Successful }, within: 30s }
-      - { title: Note its time, remember: synchronization, from: { <<: *sync-page, only: ^Default } }
+      - title: It succeeds
+        check: { <<: *sync-page, cell: { row: Default, column: Alerts }, equals: Synchronization Successful }
+        within: 30s
+      - title: Note its time
+        remember: synchronization
+        from: { <<: *sync-page, cell: { row: Default, column: Last Synchronization } }
       - { title: The active database is the master, check: *master, on: primary, as: first }
       - { title: The other one replicates from it, check: *slave, on: standby, as: second }
   - id: FO
@@ -38,8 +45,7 @@ cases:
       - { title: Its GUI is down, check: *no-gui, on: first }
       - { title: The GUI at the VIP shows the second server as active, check: *active, within: 15s, since: step }
       - { title: The heartbeat is disconnected, check: *degraded, within: 15s, since: step }
-      - title: The first server is shown as standby
-        check: { <<: *ha-page, expect: Standby Server public address ($HAYWIRE_ADDRESS_FIRST) }
+      - { title: The first server is shown as standby, check: { <<: *standby, equals: $HAYWIRE_ADDRESS_FIRST } }
       - { title: The synchronization is still listed, compare: synchronization }
       - { title: Start HA on the first server, heal: first }
       - { title: It replicates from the second, check: *slave, on: first, within: 30s, since: step }
@@ -70,10 +76,13 @@ cases:
       - { title: Its GUI is down, check: *no-gui, on: second }
       - { title: The GUI at the VIP shows the first server as active, check: *active, within: 15s, since: step }
       - { title: The heartbeat is disconnected, check: *degraded, within: 15s, since: step }
-      - title: The second server is shown as standby
-        check: { <<: *ha-page, expect: Standby Server public address ($HAYWIRE_ADDRESS_SECOND) }
+      - { title: The second server is shown as standby, check: { <<: *standby, equals: $HAYWIRE_ADDRESS_SECOND } }
       - title: The account TEST is active
-        check: { page: /admin/, steps: [{ click: Accounts }], only: TEST-$HAYWIRE_UNIQUE, expect: Active }
+        check:
+          page: /admin/
+          steps: [{ click: Accounts }]
+          cell: { row: TEST-$HAYWIRE_UNIQUE, column: Account Status }
+          equals: Active
       - { title: The second server still has no GUI, check: *no-gui, on: second }
       - { title: Start HA on the second server, heal: second }
       - { title: It replicates from the first, check: *slave, on: second, within: 30s, since: step }
@@ -83,5 +92,8 @@ cases:
           page: /admin/
           steps: [{ click: Synchronization }, { click: Actions, beside: TEST-$HAYWIRE_UNIQUE }, { click: Synchronize }]
       - title: It succeeds
-        check: { <<: *sync-page, only: TEST-$HAYWIRE_UNIQUE, expect: Synchronization Successful }
+        check:
+          <<: *sync-page
+          cell: { row: TEST-$HAYWIRE_UNIQUE, column: Alerts }
+          equals: Synchronization Successful
         within: 30s

@@ -3,8 +3,8 @@
 plan: ZStack management-node HA, node failures
 limits: { outage: 60s } # The manual states no limit.
 x-sources:
-  - &running { command: zsha status, expect: ': running' }
-  - &services { command: zsha status, expect: [': running', nfs-1, nfs-2, nfs-3] }
+  - &running { command: zsha status, extract: ' : (running)$', count: 1 }
+  - &services { command: zsha status, extract: '^\S+ (?:: )?(nfs-\d)$', count: 3 }
 cases:
   - id: 2.2.1.1.1
     title: A node without the management VM loses power
@@ -61,11 +61,8 @@ cases:
     steps:
       - { title: Cut the power of two nodes, fault: power-off, on: [primary, standby], as: lost }
       - { title: Power them on and let them boot, heal: lost }
-      - title: They show the VM and the HA service on all three nodes
-        check: *services
-        on: lost
-        within: 60s
-        since: step
+      - { title: They show the VM as running, check: *running, on: lost, within: 60s, since: step }
+      - { title: They show the HA service on all three nodes, check: *services, on: lost, within: 60s, since: step }
       - { title: The GUI shows all hosts as connected, check: hosts-connected, within: 60s, since: step }
   - id: 2.2.2b
     title: Two nodes lose their networks
@@ -78,11 +75,8 @@ cases:
         service: may-stop
         as: lost
       - { title: Reconnect them, heal: lost }
-      - title: They show the VM and the HA service on all three nodes
-        check: *services
-        on: lost
-        within: 60s
-        since: step
+      - { title: They show the VM as running, check: *running, on: lost, within: 60s, since: step }
+      - { title: They show the HA service on all three nodes, check: *services, on: lost, within: 60s, since: step }
       - { title: The GUI shows all hosts as connected, check: hosts-connected, within: 60s, since: step }
   - { id: 2.3.1, title: A broken node is replaced, notApplicable: This site has no spare server }
   - { id: 2.3.2, title: Two nodes are broken, notApplicable: The manual says that this needs five nodes }

@@ -20,6 +20,8 @@ const pacemaker = (resource: string): string =>
   `endpoints: { web: 'http://NODE/' }\nonNodes: { healthCheck: health, env: { VIP: 192.0.2.9, RESOURCE: ${resource} } }`
 
 test.for<[string, string, string, string]>([
+  ['etcd', 'endpoints: { health: { expect: health } }', 'client health', ''],
+  ['etcd', 'endpoints: { health: { expect: null } }', 'client health', ''],
   ['nats', '', 'nats leader monitoring-port', ''],
   ['nats', ownStatus, 'nats', 'endpoint/leader'],
   ['nats', 'onNodes: { isPrimary: role }', 'nats monitoring-port', 'endpoint/leader'],

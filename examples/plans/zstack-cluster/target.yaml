@@ -13,7 +13,7 @@ onNodes:
   isPrimary: pgrep -f '[q]emu.*mnvm[.]img'
   healthCheck: systemctl -q is-active z && test $(zsha status | grep -cw alive) = 3
 guarantees: [no-primary-without-quorum]
-versionCommand: { command: zsha -v, extract: 'App Version: (\S+)' }
+versionCommand: { command: zsha -v, field: App Version }
 capabilities: { nft: true }
 limits: { recoveryWatch: 10s }
 checks:
@@ -22,5 +22,6 @@ checks:
     page: /
     loginSteps: [{ fill: 账户名, with: admin }, { fill: 密码, with: 'file:password' }, { click: 登录 }]
     steps: [{ click: 物理机 }]
-    expect: [物理机A, 物理机B, 物理机C, 已连接] # Three hosts, connected.
-    absent: [连接中, 失联] # Connecting, disconnected.
+    cell: { column: 就绪状态 } # The status of each host
+    equals: 已连接 # Connected
+    count: 3
