@@ -47,7 +47,7 @@ export function tryCommand(): Command {
       'after',
       examples(
         "try 'show failover' --target lab.yaml --yes lab",
-        "try '{ page: /status, expect: Normal }' --target lab.yaml --yes lab",
+        "try '{ page: /status, field: State, equals: Normal }' --target lab.yaml --yes lab",
         'try plan.yaml --target lab.yaml --yes lab --case 5.1',
       ),
     )
