@@ -78,6 +78,8 @@ export interface Output {
   loginPage?: string | undefined
   /** why a page may lack some of its content */
   incomplete?: string | undefined
+  /** what it lacks may be rows that `only` selects */
+  lacksRows?: boolean
   /** the server answered a page's request for data with an error, so missing content is its own fault */
   serverError?: boolean
   /** why the read does not count as a success: `exited 2`, `answered 503` */

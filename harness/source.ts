@@ -113,10 +113,11 @@ export function describeSource(source: SourceLike, node: string | undefined, tar
 
 function sayStep(step: PageStep): string {
   if ('fill' in step) return `fill "${step.fill}" with ${sayTyped(step.with, step.fill)}`
-  if ('tick' in step) return `tick "${step.tick}"`
-  if ('untick' in step) return `untick "${step.untick}"`
+  const beside = 'beside' in step && step.beside ? ` beside "${step.beside}"` : ''
+  if ('tick' in step) return `tick "${step.tick}"${beside}`
+  if ('untick' in step) return `untick "${step.untick}"${beside}`
   if ('waitFor' in step) return `wait for "${step.waitFor}"`
-  return `click "${step.click}"${step.beside ? ` beside "${step.beside}"` : ''}${step.confirm ? ' and confirm' : ''}`
+  return `click "${step.click}"${beside}${step.confirm ? ' and confirm' : ''}`
 }
 
 function sayTyped(text: string | { secret: string }, label = ''): string {

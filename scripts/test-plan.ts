@@ -96,6 +96,13 @@ export const testStages: TestStage[] = [
     needs: ['root', 'programs'],
   },
   {
+    name: 'real GUIs',
+    tier: 'nightly',
+    lane: 'alone',
+    work: command('node scripts/test-guis.ts'),
+    needs: ['root', 'programs', 'browser'],
+  },
+  {
     name: 'the demo without containers',
     tier: 'nightly',
     lane: 'alone',

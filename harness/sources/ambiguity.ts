@@ -7,6 +7,7 @@ import { offersIn, sayKeys, type Offer } from '../values/offers.ts'
 import { secretsIn } from '../values/secrets.ts'
 import type { Source } from './keys.ts'
 import { filledIn, lineFilter, type Place } from './placeholders.ts'
+import { unreadPictureIn } from './unread-pictures.ts'
 import { quoted } from './text.ts'
 import { withoutSecrets } from '../text/secrets-in-text.ts'
 
@@ -16,8 +17,11 @@ export function ambiguityIn(
   place: Place,
   redacted: (text: string) => string,
 ): string | undefined {
-  if (!source.expect || source.extract !== undefined || isExact(source)) return undefined
+  if (source.extract !== undefined || isExact(source)) return undefined
   const isKept = lineFilter(source, place)
+  const unread = source.absent && unreadPictureIn(output, isKept)
+  if (unread) return withoutSecrets(redacted(unread))
+  if (!source.expect) return undefined
   const isSecret = secretsIn(output)
   const all = offersIn(output)
   const judged = all.filter(({ value }) => value.lines?.some(isKept) ?? true)

@@ -3,7 +3,7 @@ import { displayed } from '../text/displayed-text.ts'
 import { deniedAccess, errorStart, httpFailure, httpRefusal, loginWords } from '../text/word-lists.ts'
 import type { NamedCheck } from './keys.ts'
 import { nearMissIn } from './near-misses.ts'
-import { unreadRows, type Output } from './output.ts'
+import type { Output } from './output.ts'
 import { nodeIn, quoted } from './text.ts'
 import { comparisonsIn, problemIn, selected, type Judging, printedIn, spellingsOf } from './conditions.ts'
 import { isUndecodable, undecodable } from './non-answers.ts'
@@ -34,7 +34,7 @@ export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judgi
     .find(Boolean)
   if (missed !== undefined) return missed
   // The lines that `only` has found show that their part of the page has loaded, but not that a list has no more.
-  if (incomplete !== undefined && (only === undefined || incomplete === unreadRows)) return incomplete
+  if (incomplete !== undefined && (only === undefined || output.lacksRows)) return incomplete
   if ((expect ?? primary ?? only ?? acceptStatus) !== undefined || exitCode || !isError(text.trim() || errors))
     return undefined
   return `printed the error ${quoted(shown)}, but reported success: fix it, and add \`expect\``

@@ -47,5 +47,3 @@ export function failedBy(why: string): Pick<Output, 'unanswered' | 'connection'>
   if (['timeout', 'unreachable', 'reset'].includes(why)) return { connection: 'lost', unanswered: true }
   return /^http (?!40[137]|429)/.test(why) ? {} : { unanswered: true }
 }
-
-export const unreadRows = 'has a list that is too long to scroll through: filter it, or set `timeout`'

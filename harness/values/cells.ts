@@ -44,7 +44,7 @@ export function selectCells({ cell = {}, attribute }: Selector, all: Table[], te
   if (values.length > 0) return { values, gap, isLoose }
   const why = gap ?? fitting.flatMap(one => nearMiss(cell, one))[0]
   if (why !== undefined) return doubted(why)
-  const others = fitting.flatMap(({ table, filters }) => table.rows.map(row => textAt(row, filters[0]?.column)))
+  const others = fitting.flatMap(({ table, filters }) => table.rows.map(row => shownAt(row, filters[0]?.column)))
   const lack = cell.row ? `has no row ${sayRow(cell.row)}${sayOthers(others)}` : 'has a table without rows'
   return { values, lack, isEmptyList: !cell.row, isLoose }
 }
@@ -108,6 +108,10 @@ function textAt({ cells }: Row, column = 0): string {
   return cells[column]?.text ?? ''
 }
 
+function shownAt(row: Row, column = 0): string {
+  return row.cells[column]?.isSecret ? '…' : textAt(row, column)
+}
+
 function isChosen(row: Row, { filters }: Fitting): boolean {
   return filters.every(({ column, texts }) => texts.includes(inOneLine(textAt(row, column))))
 }
@@ -121,9 +125,12 @@ function valuesIn(
   const nameColumn = nameColumnOf(table)
   const title = isOneOfMany && table.titles[0] ? ` in ${shortened(table.titles[0])}` : ''
   return rows.flatMap(row => {
-    const name = textAt(row, nameColumn === column ? (filters[0]?.column ?? -1) : nameColumn)
+    const name = shownAt(row, nameColumn === column ? (filters[0]?.column ?? -1) : nameColumn)
     const { place, label } = placeOfCell(table, shortened(name), column)
-    const whole: Cell = { text: row.cells.map(({ text }) => text).join(' | ') }
+    const whole: Cell = {
+      text: row.cells.map(({ text }) => text).join(' | '),
+      isSecret: row.cells.some(one => one.isSecret),
+    }
     const cell = column === undefined ? whole : (row.cells[column] ?? { text: '', doubt: 'is missing from its row' })
     const doubt = cell.doubt ?? filters.map(one => row.cells[one.column]?.doubt).find(Boolean)
     return valuesOfCell({ ...cell, ...(doubt && { doubt }) }, attribute, {
@@ -158,7 +165,7 @@ function nearMiss({ row: wanted }: CellSelector, { table, filters }: Fitting): s
         : row.cells.findIndex(({ text }) => text === texts[0]),
     )
     if (!filters.every(({ texts }, index) => isNear(textAt(row, near[index]), texts))) continue
-    const found = near.map(column => `${table.columns[column]?.[0] || column + 1}: ${sayText(textAt(row, column))}`)
+    const found = near.map(column => `${table.columns[column]?.[0] || column + 1}: ${sayText(shownAt(row, column))}`)
     return [`has no row ${sayRow(wanted ?? '')}, but one like it: if you mean that, write row: { ${found.join(', ')} }`]
   }
   return []

@@ -26,7 +26,8 @@ export class Entries {
   add(wanted: Wanted, control: Control | undefined, value: Entry['value'], { isOption = false } = {}): void {
     const ref = control?.part.ref
     const isOther = (one: Entry): boolean =>
-      one.ref !== ref && (one.wanted.action !== wanted.action || String(one.wanted.name) !== String(wanted.name))
+      one.ref !== ref &&
+      (['action', 'name', 'beside'] as const).some(key => String(one.wanted[key]) !== String(wanted[key]))
     this.#all = [...this.#all.filter(isOther), { wanted, ref, value, isOption }]
   }
 

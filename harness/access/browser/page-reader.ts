@@ -146,8 +146,13 @@ export class PageReader {
   }
 
   /** Checks, or clears, the one checkbox, radio button or switch that has this label, or is in the row of this name. */
-  async tick(beside: TextPattern, signal: AbortSignal, checked = true): Promise<void> {
-    const wanted: Wanted = { action: 'tick', name: beside }
+  async tick(
+    name: TextPattern,
+    signal: AbortSignal,
+    checked = true,
+    where: { beside?: TextPattern } = {},
+  ): Promise<void> {
+    const wanted: Wanted = { action: 'tick', name, ...where }
     await this.#actOn(
       wanted,
       async (found, limits) => {
@@ -157,7 +162,7 @@ export class PageReader {
       signal,
     )
     await this.untilDisplayed(
-      `${String(beside)} is ${checked ? 'ticked' : 'cleared'}`,
+      `${String(name)} is ${checked ? 'ticked' : 'cleared'}`,
       display => matching(wanted, display).every(({ part }) => part.checked === String(checked)),
       signal,
     )

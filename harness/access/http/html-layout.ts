@@ -15,9 +15,10 @@ type Attributes = Record<string, string>
 interface Open {
   node?: Shown
   depth: number
-  /** the nearest row, and the nearest table or group of rows */
+  /** where the next cell, row or group of rows belongs */
   row?: Open | undefined
   group?: Open | undefined
+  table?: Open | undefined
 }
 
 /** No real page nests deeper. The limit keeps the time linear. */
@@ -67,6 +68,7 @@ export function htmlLayout(html: string): Layout {
 function treeOf(html: string): Shown | undefined {
   const root: Shown = { role: 'body', parent: undefined, children: [], attributes: {}, isBlock: true }
   const placed = placedLinesOf(html)
+  const hidden = hiddenClassesIn(html)
   const open: Open[] = [{ node: root, depth: 0 }]
   let at = 0
   let isTooDeep = false
@@ -78,17 +80,18 @@ function treeOf(html: string): Shown | undefined {
   const parser: Parser = new Parser({
     onopentag(name, attributes) {
       const last = open.at(-1) ?? { depth: 0 }
-      // A browser ends the open elements of a cell at the next cell or row.
-      const outer = (name === 'tr' ? last.group : ['td', 'th'].includes(name) ? last.row : undefined) ?? last
-      const own: Open = { depth: outer.depth + 1, row: outer.row, group: outer.group }
+      const outer = outerOf(name, last) ?? last
+      const own: Open = { depth: outer.depth + 1, row: outer.row, group: outer.group, table: outer.table }
       open.push(own)
       isTooDeep ||= own.depth > mostDepth
       if (isTooDeep) return parser.pause()
       if (name === 'option') list?.options.push({ text: '', attributes })
       if (!outer.node || outer.node.text !== undefined || name === 'head' || hides(name, attributes)) return
+      if (attributes.class?.split(/\s+/).some(one => hidden.has(`.${one}`) || hidden.has(`${name}.${one}`))) return
       const node = (own.node = addTo(outer.node, elementOf(name, attributes, outer.node)))
       if (node.text !== undefined) node.lines = linesHere()
       if (name === 'select') list = { node, attributes, options: [] }
+      if (name === 'table') own.table = own
       if (name === 'tr') own.row = own
       if (['table', 'thead', 'tbody', 'tfoot'].includes(name)) Object.assign(own, { group: own, row: undefined })
     },
@@ -109,6 +112,32 @@ function treeOf(html: string): Shown | undefined {
   })
   parser.end(html)
   return isTooDeep ? undefined : root
+}
+
+/** A browser ends the open elements of a cell at the next part of its table. */
+function outerOf(name: string, { row, group, table }: Open): Open | undefined {
+  if (name === 'td' || name === 'th') return row
+  if (name === 'tr') return group
+  return ['thead', 'tbody', 'tfoot'].includes(name) ? table : undefined
+}
+
+/** The selectors such as `div.tips` that the page's own styles hide, unless the mouse is there. */
+function hiddenClassesIn(html: string): Set<string> {
+  const sheets = html.split(/<style\b/i).slice(1)
+  const rules = sheets.flatMap(sheet =>
+    sheet
+      .slice(sheet.indexOf('>') + 1)
+      .split(/<\/style|@media/i, 1)
+      .flatMap(css => css.split('}')),
+  )
+  const uses = rules.flatMap(rule => {
+    const [selectors = '', style = ''] = rule.split('{')
+    return selectors.split(',').map(selector => ({ selector: selector.trim(), isHidden: hides('', { style }) }))
+  })
+  const others = uses.filter(({ selector, isHidden }) => !isHidden && !selector.includes(':hover'))
+  const shown = new Set(others.flatMap(({ selector }) => selector.match(/\.[\w-]+/g) ?? []))
+  const simple = uses.filter(({ selector, isHidden }) => isHidden && /^\w*\.[\w-]+$/.test(selector))
+  return new Set(simple.flatMap(({ selector }) => (shown.has(selector.slice(selector.indexOf('.'))) ? [] : selector)))
 }
 
 /** The parser gives an entity as a text of its own. */

@@ -1,10 +1,12 @@
 // Reads all pages of a table by its pager, from the first, and returns to the page that was shown.
 import type { Page } from 'playwright-core'
-import { elementOf } from '../../access/browser/display/parts.ts'
+import { elementOf, type Part } from '../../access/browser/display/parts.ts'
+import type { Limits } from '../../access/browser/operate.ts'
 import type { PageReader } from '../../access/browser/page-reader.ts'
+import { messageOf } from '../../text/error-text.ts'
 import type { Pager } from '../../values/html/pagers.ts'
 import { tablesOf, type Paging } from '../../values/html/paging.ts'
-import { around, linesIn, type Shown } from '../../values/html/shown.ts'
+import { around, linesIn } from '../../values/html/shown.ts'
 import type { FoundTable } from '../../values/html/structure.ts'
 import { counterpartOf, merged, type View } from './page-text.ts'
 
@@ -22,6 +24,9 @@ export interface Browsing {
 export class PagesUnread extends Error {}
 
 const mostPages = 100
+/** How long the way back may take after the deadline. */
+const returnMs = 3000
+const unclickable = 'has a pager that could not be clicked'
 const tooMany = `has more pages than can be read in time, or than ${mostPages}: filter it, or set \`timeout\``
 const inoperable = 'has further pages, and a pager that Haywire does not know: add steps that show all rows'
 
@@ -113,7 +118,8 @@ class Turner {
         const { list, numbered } = this.pager?.controls ?? {}
         const isDirect = list !== undefined || numbered?.has(this.#paging.pager.page ?? 0)
         if (!this.pager && this.#loads === this.offset) {
-          for (; this.offset > 0; this.offset -= 1) await page.goBack({ signal, timeout: returnMs })
+          for (; this.offset > 0; this.offset -= 1)
+            await page.goBack({ signal, timeout: returnMs }).catch(() => signal.throwIfAborted())
         } else await this.#move(isDirect ? -this.offset : -Math.sign(this.offset))
       }
     } catch (error) {
@@ -122,21 +128,36 @@ class Turner {
   }
 
   async #move(by: number): Promise<void> {
-    const { page, reader, signal, look } = this.#browsing
-    const [before, pager, url] = [this.#view, this.pager, page.url()]
-    const wanted = pager?.page === undefined ? undefined : pager.page + by
-    const { previous, next, list, numbered } = pager?.controls ?? {}
-    const control = list ?? { [-1]: previous, 1: next }[by] ?? numbered?.get(wanted ?? 0)
-    if (!control) throw new PagesUnread(inoperable)
-    await reader.awaitingAnswers(() => operate(control, before, list && String(wanted), signal), signal)
-    this.offset += by
-    this.#loads += Number(page.url() !== url)
+    const { page, look } = this.#browsing
+    const url = page.url()
+    const wanted = this.pager?.page === undefined ? undefined : this.pager.page + by
     const limit = Math.max(this.#browsing.deadline, performance.now() + returnMs)
+    // A page that refreshes itself draws its pager again.
+    while (!(await this.#press(by, wanted, limit))) {
+      if (performance.now() > limit) throw new PagesUnread(unclickable)
+      this.#view = await look()
+    }
+    const before = this.#view
+    this.offset += by
     do this.#view = await look()
     while (!this.#differs(before) && performance.now() < limit)
+    this.#loads += Number(page.url() !== url)
     const shown = this.pager?.page ?? wanted
     if (!this.#differs(before) || (wanted !== undefined && shown !== wanted))
       throw new PagesUnread('has a further page that did not appear')
+  }
+
+  async #press(by: number, wanted: number | undefined, limit: number): Promise<boolean> {
+    const { reader, signal } = this.#browsing
+    const { previous, next, list, numbered } = this.pager?.controls ?? {}
+    const control = list ?? { [-1]: previous, 1: next }[by] ?? numbered?.get(wanted ?? 0)
+    if (!control) throw new PagesUnread(inoperable)
+    const limits = { signal, timeout: Math.max(1, limit - performance.now()) }
+    let isDone = false
+    await reader.awaitingAnswers(async () => {
+      isDone = await operate(this.#view.parts.get(control), list && String(wanted), limits)
+    }, signal)
+    return isDone
   }
 
   /** A pager moves before its rows have arrived. */
@@ -152,27 +173,19 @@ class Turner {
   }
 }
 
-/** How long one click, or the way back after the deadline, may take. */
-const returnMs = 3000
-
 export function isOperable({ controls: { previous, next, list, numbered } }: Pager): boolean {
   return (previous ?? next ?? list) !== undefined || numbered.size > 0
 }
 
-async function operate(
-  control: Shown,
-  { parts }: View,
-  option: string | undefined,
-  signal: AbortSignal,
-): Promise<void> {
-  const part = parts.get(control)
-  await using element = part ? await elementOf(part) : null
-  const limits = { signal, timeout: returnMs }
+/** False if the page has replaced the control, and nothing was done. */
+async function operate(control: Part | undefined, option: string | undefined, limits: Limits): Promise<boolean> {
   try {
-    if (!element) throw new Error('the page has been replaced')
-    await (option === undefined ? element.click(limits) : element.selectOption({ label: option }, limits))
+    await using element = control ? await elementOf(control) : null
+    await (option === undefined ? element?.click(limits) : element?.selectOption({ label: option }, limits))
+    return element !== null
   } catch (cause) {
-    signal.throwIfAborted()
-    throw new PagesUnread('has a pager that could not be clicked', { cause })
+    limits.signal.throwIfAborted()
+    if (/not attached to the DOM/.test(messageOf(cause))) return false
+    throw new PagesUnread(unclickable, { cause })
   }
 }

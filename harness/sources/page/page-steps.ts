@@ -31,6 +31,7 @@ export async function take(step: PageStep, acting: Acting): Promise<void> {
 
 async function perform(step: PageStep, { reader, place, signal, steps }: Acting): Promise<void> {
   const at = (text: string): string => filledIn(text, place)
+  const where = 'beside' in step && step.beside ? { beside: at(step.beside) } : {}
   if ('fill' in step) {
     const value = typeof step.with === 'string' ? at(step.with) : readSecret(step.with.secret)
     const { enter = false } = step
@@ -38,9 +39,9 @@ async function perform(step: PageStep, { reader, place, signal, steps }: Acting)
     const picks = next !== undefined && 'click' in next && at(next.click).toLowerCase().includes(value.toLowerCase())
     await reader.fill(labelOf(step) ?? step.fill, value, signal, { enter, onlyTypes: enter || picks })
   } else if ('click' in step) {
-    await reader.press(labelOf(step) ?? at(step.click), signal, step.beside ? { beside: at(step.beside) } : {})
-  } else if ('untick' in step) await reader.tick(at(step.untick), signal, false)
-  else if ('tick' in step) await reader.tick(at(step.tick), signal)
+    await reader.press(labelOf(step) ?? at(step.click), signal, where)
+  } else if ('untick' in step) await reader.tick(at(step.untick), signal, false, where)
+  else if ('tick' in step) await reader.tick(at(step.tick), signal, true, where)
   else {
     const words = at(step.waitFor)
     await reader.untilDisplayed(`the text ${words}`, display => affirms(textOf(display), words), signal)

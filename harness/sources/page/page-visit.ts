@@ -13,7 +13,7 @@ import { timeoutOf } from '../../source.ts'
 import { messageOf } from '../../text/error-text.ts'
 import type { Source } from '../keys.ts'
 import { readLimitS, type Output } from '../output.ts'
-import { filledIn, type Place } from '../placeholders.ts'
+import { filledIn, lineFilter, type Place } from '../placeholders.ts'
 import { PageRequests } from './page-requests.ts'
 import { isLoginForm, isPossible, offersLogout, sendingStepOf, take } from './page-steps.ts'
 import { happens, idle, isLoading, settled } from './page-waits.ts'
@@ -111,11 +111,12 @@ export class PageVisit {
       return settled(this.#reader, signal)
     }
     const markup = source.xpath === undefined ? undefined : await page.content()
+    const isKept = lineFilter(source, this.#place)
     const deadline = performance.now() + this.#readLimitMs / 2
     const shown =
       failed || typeof returned === 'string'
         ? shownOutputOf(display)
-        : await wholeOutputOf(display, { source, isValue, page, reader: this.#reader, signal, look, deadline })
+        : await wholeOutputOf(display, { source, isValue, isKept, page, reader: this.#reader, signal, look, deadline })
     const brokenFrame = await requests.brokenFrame()
     requests.throwIfDropped()
     if (failed && !failed.unanswered) return { ...shown, ...failed, loginPage: undefined }

@@ -5,9 +5,9 @@ import { piecesIn } from '../../access/browser/display/pieces.ts'
 import { hasRoomForMore, nextTop, scroll } from '../../access/browser/scrolling.ts'
 import type { FoundTable } from '../../values/html/structure.ts'
 import type { Row } from '../../values/layout.ts'
-import { unreadRows } from '../output.ts'
 import { counterpartOf, merged, viewOf, type View } from './page-text.ts'
 
+const unreadRows = 'has a list that is too long to scroll through: filter it, or set `timeout`'
 const unjoined = 'draws only the rows in view, and they could not be put together'
 
 /** `look` returns the page once it has been drawn. The output is incomplete if the scrolling ends after `deadline`. */

@@ -13,11 +13,14 @@ import { scrolledViewOf } from './scrolled-text.ts'
 interface Reading extends Omit<Browsing, 'look'> {
   source: Source
   isValue: boolean | undefined
+  /** whether `only` and `ignore` keep a line */
+  isKept: (line: string) => boolean
   /** the page once it has been drawn */
   look(): Promise<Display>
 }
 
 const unread = 'has further pages'
+const unseen = 'has rows that `xpath` does not see, on further pages or out of view: use `cell`'
 
 /** The page as it is, without scrolling or paging. */
 export function shownOutputOf(display: Display): Output {
@@ -26,32 +29,33 @@ export function shownOutputOf(display: Display): Output {
 }
 
 export async function wholeOutputOf(display: Display, reading: Reading): Promise<Output> {
-  const { deadline } = reading
+  const { source, deadline } = reading
   const look = async (): Promise<View> => scrolledViewOf(await reading.look(), reading.look, deadline)
-  const awaited = (view: View): FoundTable[] => view.structure.tables.filter(table => isNeeded(table, view, reading))
+  const needed = (view: View): FoundTable[] => view.structure.tables.filter(table => isNeeded(table, view, reading))
   let view = await scrolledViewOf(display, reading.look, deadline)
-  while (awaited(view).some(({ isLoading }) => isLoading) && performance.now() < deadline) view = await look()
-  const whole = new Set<FoundTable>()
-  const problems: string[] = []
+  while (needed(view).some(({ isLoading }) => isLoading) && performance.now() < deadline) view = await look()
   const pagings = pagingsOf(view.structure).filter(paging => isWanted(paging, view, reading))
-  if (reading.source.xpath !== undefined && (pagings.length > 0 || view.isScrolled))
-    return {
-      ...view.output,
-      incomplete: 'has rows that `xpath` does not see, on further pages or out of view: use `cell`',
-    }
+  if (source.xpath !== undefined && (pagings.length > 0 || view.isScrolled))
+    return { ...view.output, incomplete: unseen }
+  const tables = needed(view)
+  // A row that `only` names may be on any page, but a table that has none of its kind need not be whole.
+  const matters = (table: FoundTable): boolean => !isLeftOut(table, view, reading)
+  const turned = new Set<FoundTable>()
+  let problem: string | undefined
   // A table may have a pager above and below it.
   for (const paging of pagings.toSorted((a, b) => Number(isOperable(b.pager)) - Number(isOperable(a.pager)))) {
-    if (paging.tables.some(table => whole.has(table)) && paging.tables.length === 1) continue
-    for (const table of paging.tables) whole.add(table)
+    if (paging.tables.length > 0 && paging.tables.every(table => turned.has(table))) continue
+    for (const table of paging.tables) turned.add(table)
     await addFurtherPages(view, paging, { ...reading, look }).catch((error: unknown) => {
       if (!(error instanceof PagesUnread)) throw error
-      problems.push(error.message)
+      if (paging.tables.length === 0 || paging.tables.some(matters)) problem ??= error.message
       for (const table of paging.tables) table.doubt = error.message
     })
   }
-  const [problem] = [...problems, ...awaited(view).flatMap(table => whyPartial(table) ?? [])]
+  problem ??= tables.filter(matters).map(whyPartial).find(Boolean)
   const incomplete = view.output.incomplete ?? (problem && `has a table that ${problem}`)
-  return { ...view.output, layout: layoutOf(view.structure, unread, whole), ...(incomplete && { incomplete }) }
+  const layout = layoutOf(view.structure, unread, turned)
+  return { ...view.output, layout, ...(incomplete && { incomplete, lacksRows: true }) }
 }
 
 /** A text that must appear is looked for only where a person sees it. */
@@ -61,15 +65,26 @@ function needsAllRows({ source, isValue }: Reading): boolean {
 }
 
 function isNeeded(table: FoundTable, view: View, reading: Reading): boolean {
-  const { cell, field } = reading.source
+  const { cell, field, absent } = reading.source
   if (!isReachable(table.element, view)) return false
-  if (field) return named(field.at(-1) ?? '', table.fields, ({ label }) => [label]).length > 0
-  if (!cell) return needsAllRows(reading)
+  const isJudged =
+    (absent !== undefined || (!cell && !field)) &&
+    needsAllRows(reading) &&
+    (absent !== undefined || !isLeftOut(table, view, reading))
+  if (field) return isJudged || named(field.at(-1) ?? '', table.fields, ({ label }) => [label]).length > 0
+  if (!cell) return isJudged
   const names = [cell.column ?? [], typeof cell.row === 'object' ? Object.keys(cell.row) : []].flat()
   const hasColumn = (name: string): boolean => /^\d+$/.test(name) || named(name, table.columns, own => own).length > 0
-  return (
-    (cell.table === undefined || named(cell.table, table.titles, own => [own]).length > 0) && names.every(hasColumn)
-  )
+  const hasTitle = cell.table === undefined || named(cell.table, table.titles, own => [own]).length > 0
+  return isJudged || (hasTitle && names.every(hasColumn))
+}
+
+/** Whether `only`, `ignore` or `extract` find their text elsewhere, as a version beside a long list of events. */
+function isLeftOut({ rows }: FoundTable, { output }: View, { source, isKept }: Reading): boolean {
+  const { extract = '', absent } = source
+  const value = new RegExp(absent ? '' : extract, 'm')
+  const isIn = (lines: string[]): boolean => lines.some(isKept) && value.test(lines.filter(isKept).join('\n'))
+  return rows.length > 0 && !isIn(rows.flatMap(({ lines }) => lines)) && isIn(output.text.split('\n'))
 }
 
 function isWanted({ pager, tables }: Paging, view: View, reading: Reading): boolean {

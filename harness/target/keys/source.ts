@@ -18,6 +18,7 @@ const url = z
   .regex(/^(?:https?:\/\/[^\s/@]+(?:[/?#]\S*)?|\/\S*)$/, 'must be an http or https URL without a login, or a path')
 
 const isSecret = 'is a secret: refer to it as env:NAME or file:/path'
+const rowOfBox = text.optional().describe('The name of its row, if the step names the box by its column or label.')
 
 export const answers = z
   .record(text, maybeSecret)
@@ -58,8 +59,11 @@ const steps = z
             .describe('The whole name of its row, or a column and its value, as in `Owner: demo`.'),
           confirm: text.optional().describe("A text of the browser's confirmation dialog, which is accepted once."),
         }),
-        z.strictObject({ tick: text.describe('The text beside the checkbox or radio button to check.') }),
-        z.strictObject({ untick: text.describe('The text beside the checkbox to clear.') }),
+        z.strictObject({
+          tick: text.describe('The text beside the checkbox or radio button to check.'),
+          beside: rowOfBox,
+        }),
+        z.strictObject({ untick: text.describe('The text beside the checkbox to clear.'), beside: rowOfBox }),
         z.strictObject({ waitFor: text.describe('A text to wait for.') }),
       ],
       {

@@ -35,10 +35,10 @@ export function textIn(nodes: Shown[], skips: (node: Shown) => boolean = () => f
     .trim()
 }
 
-/** The text of a heading or label, without its icons, boxes, sort arrows, asterisk and colon. */
+/** The text of a heading or label, without its icons, boxes, sort arrows, help mark, asterisk and colon. */
 export function nameIn(nodes: Shown[]): string {
   const text = textIn(nodes, node => node.role === 'image' || isBox(node))
-  return text.replaceAll(/^[*▲-◃↑↓↕⇅] ?|(?: ?[*:：▲-◃↑↓↕⇅]){1,3}$/gu, '')
+  return text.replaceAll(/^[*▲-◃↑↓↕⇅] ?|(?: ?[*:：▲-◃↑↓↕⇅]){1,3}$| \?$/gu, '')
 }
 
 /** Whether an icon's accessible name is only that of its shape, as `check-circle` is. */

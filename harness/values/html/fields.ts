@@ -1,5 +1,5 @@
 // Pairs the labels of a page with their values: in markup, in the rows of a table, and in a line of text.
-import type { Cell, Field } from '../layout.ts'
+import type { Field } from '../layout.ts'
 import { textLayout } from '../text/layout.ts'
 import { cellOf, nameIn, textIn, writtenBy } from './cells.ts'
 import { cellsOf, isTable } from './grid.ts'
@@ -59,7 +59,7 @@ export function pairsInTable({ head, body }: TablePart): Pair[] {
     cells.flatMap((label, index): Pair[] => {
       const [value, after] = [cells[index + 1], cells[index + 2]]
       if (!value || !isShort(label) || isHeading(value) || nameIn([label]) === '') return []
-      if (cells.length === 2 && !hasClass(label, /descriptions(?:-item|__cell)$/)) return [{ label, value: [value] }]
+      if (cells.length === 2 && !cells.some(isFrame)) return [{ label, value: [value] }]
       if (!isHeading(label)) return []
       const goesOn = after && !isHeading(after) && textIn([after]) !== ''
       return [{ label, value: [value], ...(goesOn && { doubt: 'goes on in the next cell' }) }]
@@ -78,16 +78,23 @@ export function fieldsInLine(nodes: Shown[]): Labelled[] {
   if (!/[:：=]/.test(line)) return []
   const lines = linesIn(nodes)
   const text = line.replaceAll(/ +/g, ' ').trim()
-  const marked = (start: number, end: number): Cell =>
-    cellOf(spans.filter(span => span.end > start && span.start <= end).map(({ node }) => node))
+  const labelEnd = line.search(/[:：=]/) + 1
   if (/^[^:：]+[:：]$/.test(text)) {
-    const value = marked(line.trimEnd().length, line.length)
-    return value.isPicture || value.titles?.length ? [{ label: text.slice(0, -1).trim(), value, lines }] : []
+    const value = cellOf(spans.filter(({ start }) => start >= labelEnd).map(({ node }) => node))
+    return value.isPicture || value.text !== '' ? [{ label: text.slice(0, -1).trim(), value, lines }] : []
   }
   const { fields } = textLayout(text)
   // The colour of one value must not be given to another.
-  const marks = fields.length === 1 ? marked(line.search(/[:：=]/) + 1, line.length) : undefined
+  const after = cellOf(spans.filter(({ end }) => end > labelEnd).map(({ node }) => node))
+  const marks = fields.length === 1 ? after : { isSecret: after.isSecret }
   return fields.map(({ label, value }) => ({ label, value: { ...marks, ...value }, lines }))
+}
+
+/** Whether a cell holds a whole part of the page, or a label together with its value. */
+export function isFrame(cell: Shown): boolean {
+  return allIn(cell.children).some(
+    node => isTable(node) || /^h[12]$/.test(node.role) || hasClass(node, /descriptions.*label$/),
+  )
 }
 
 function isHeading(cell: Shown): boolean {

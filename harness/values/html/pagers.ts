@@ -23,9 +23,9 @@ const marked = /(?<!with|has|no)(?:^|[-_ ])(?:pagination|paginator|paginate|page
 const ofLibrary = /^(?:ant|el|pf(?:-v\d)?-c)-pagination$/
 const wizard = /wizard|stepper|(?:^|[-_])steps?$/i
 const number = String.raw`(\d{1,9}(?:[,.]\d{3}){0,2})`
-/** `1 - 10 of 25`, in any language. */
+/** `1 - 10 of 25`, whatever its words are. */
 const range = new RegExp(
-  String.raw`(?<![\d.:/-])${number} ?(?:[-–~]|\p{L}{1,3}) ?${number}[^\d.:-]{1,12}${number}`,
+  String.raw`(?<![\d.:/-])${number} ?(?:[-–~]|[a-zà至到]{1,3}) ?${number}[^\d.:-]{1,12}${number}`,
   'u',
 )
 const position = /(?:\bpage |第 ?)(\d{1,6})[^\d.:]{1,8}(\d{1,6})/i
@@ -39,7 +39,8 @@ export function pagerAt(element: Shown): Pager | undefined {
   if (element.role === 'list')
     return options.every((one, index) => Number(one) === index + 1) ? listed(element) : undefined
   const all = allIn([element])
-  if (all.length > mostNodes || all.some(({ role }) => role === 'columnheader')) return undefined
+  if (children.length === 0 || all.length > mostNodes || all.some(({ role }) => role === 'columnheader'))
+    return undefined
   const text = all
     .flatMap(node => (node.role === 'image' ? [] : (node.text ?? [])))
     .join(' ')
@@ -52,8 +53,11 @@ export function pagerAt(element: Shown): Pager | undefined {
       return control && textIn([control]) === node.text?.trim() ? [[Number(node.text), control]] : []
     }),
   )
-  const page = stated.page ?? currentAmong(numbers, element)
   const [previous, next] = [controlIn(element, all, 'prev'), controlIn(element, all, 'next')]
+  // A field may also hold the size of a page.
+  const field = previous && next && all.find(node => node.role === 'field' && node.attributes.role !== 'combobox')
+  const typed = previous && isOff(previous, element) ? field && 1 : Number(field?.text) || undefined
+  const page = stated.page ?? currentAmong(numbers, element) ?? typed
   const isLibrary = all.some(node => hasClass(node, ofLibrary))
   const isInWizard = !isLibrary && around(element).some(node => hasClass(node, wizard))
   const isCounted = page !== undefined || stated.total !== undefined
@@ -133,10 +137,9 @@ function currentAmong(numbers: Shown[], pager: Shown): number | undefined {
   const isCurrent = (node: Shown): boolean =>
     /page|true/.test(node.attributes['aria-current'] ?? '') || hasClass(node, /(?:^|-)(?:active|current)$/)
   const current = numbers.find(node => upTo(pager, node).some(isCurrent))
-  const field = allIn([pager]).find(node => node.role === 'field' && node.attributes.role !== 'combobox')
   const plain = numbers.filter(node => !upTo(pager, node).some(isButton))
   const isOnlyPlain = plain.length === 1 && numbers.length > 1
-  return Number(current?.text ?? (field?.text || (isOnlyPlain ? plain[0]?.text : undefined))) || undefined
+  return Number(current?.text ?? (isOnlyPlain ? plain[0]?.text : undefined)) || undefined
 }
 
 /** By the usual names in markup, or else by its English label or its arrow. */

@@ -23,6 +23,14 @@ export function pagingsOf({ tables, pagers }: Structure): Paging[] {
     .filter(({ pager, tables }) => !isProse(pager, tables))
 }
 
+/** A pager that has one page may still state how many rows that has. */
+export function noteTotals({ tables, pagers }: Structure): void {
+  for (const pager of pagers.slice(0, mostPagers).filter(({ hasEarlier, hasLater }) => !hasEarlier && !hasLater)) {
+    const [table, other] = pager.total ? tablesOf(pager, tables) : []
+    if (table && !other) table.total ??= pager.total
+  }
+}
+
 /** `unread` says why the further pages were not read. The `whole` tables have them. */
 export function layoutOf(structure: Structure, unread: string, whole = new Set<FoundTable>()): Layout {
   const beside = structure.pagers.length > mostPagers ? [structure] : pagingsOf(structure)

@@ -47,6 +47,7 @@ function completes(part: TablePart, last: TablePart): boolean {
     if (!isTitle(last)) last.doubt = 'has headings that do not fit the rows below them'
     return false
   }
+  if (cells > 0) for (const { slots } of last.head) slots.splice(cells)
   Object.assign(last, { element: part.element, body: part.body, foot: part.foot })
   delete last.doubt
   return true

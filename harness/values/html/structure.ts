@@ -2,14 +2,24 @@
 import type { Field } from '../layout.ts'
 import { textLayout } from '../text/layout.ts'
 import { cellOf } from './cells.ts'
-import { fieldOf, fieldsInLine, onlyControlIn, pairsAmong, pairsInTable, type Labelled, type Pair } from './fields.ts'
+import {
+  fieldOf,
+  fieldsInLine,
+  isFrame,
+  onlyControlIn,
+  pairsAmong,
+  pairsInTable,
+  type Labelled,
+  type Pair,
+} from './fields.ts'
 import { cellsOf, isTable } from './grid.ts'
 import { entriesOf, isList, listOf } from './lists.ts'
 import { headingOf, isSection, Outline } from './outline.ts'
+import { noteTotals } from './paging.ts'
 import { pagerAt, pagerInLine, type Pager } from './pagers.ts'
 import { allIn, hasClass, isBlank, isBox, isField, linesIn, type Shown } from './shown.ts'
 import { joinedParts } from './split-tables.ts'
-import type { TablePart } from './table-parts.ts'
+import { isLabel, type TablePart } from './table-parts.ts'
 import { isExpansion, tableOf, type ReadTable } from './tables.ts'
 
 export interface FoundTable extends ReadTable {
@@ -33,6 +43,7 @@ const menus = ['nav', 'navigation', 'menu', 'menubar', 'tablist', 'listbox']
 export function structureOf(root: Shown): Structure {
   const walk = new Walk(joinedParts(root))
   walk.visit(root)
+  noteTotals(walk.found)
   return walk.found
 }
 
@@ -140,8 +151,8 @@ class Walk {
         this.#inCells -= isData
       }
     }
-    const isDescriptions = pairs.length > 0 && hasHeadings
-    const isLayout = !hasHeadings && part.body.some(row => cellsOf(row).some(cell => isFrame(cell)))
+    const isDescriptions = pairs.length > 0 && pairs.every(({ label }) => isLabel(label))
+    const isLayout = !hasHeadings && part.body.some(row => cellsOf(row).some(isFrame))
     if (isDescriptions || isLayout || (!hasHeadings && table.rows.length === 0)) visitRows()
     else this.#collect(part.element, table, visitRows)
   }
@@ -151,7 +162,7 @@ class Walk {
     const names = namesOfRows(list)
     this.#collect(node, list, () => {
       this.#inCells += 1
-      for (const entry of entriesOf(node)) this.#inside(names.get(entry), [entry])
+      for (const entry of entriesOf(node)) this.#inside(list.columns.length > 1 ? names.get(entry) : undefined, [entry])
       this.#inCells -= 1
     })
   }
@@ -205,11 +216,6 @@ function namesOfRows({ rows, rowElements }: ReadTable): Map<Shown, string | unde
 /** Whether the page marks it as loading. */
 function isCovered({ attributes, children }: Shown): boolean {
   return attributes['aria-busy'] === 'true' || children.some(child => hasClass(child, /loading-(?:mask|overlay)$/))
-}
-
-/** Whether a cell holds a whole part of the page. */
-function isFrame(cell: Shown): boolean {
-  return allIn([cell]).some(node => isTable(node) || /^h[12]$/.test(node.role) || hasClass(node, /descriptions[-_]/))
 }
 
 function rawTextOf(node: Shown): string {

@@ -66,7 +66,11 @@ export function matching({ action, name, beside }: Wanted, display: Display): Co
   let found = offered.filter(control => hasName(control, name) && !selectsOtherRow(control, display))
   if (action === 'fill' && found.length === 0 && name !== '')
     found = display.controls.filter(control => control.kind === 'select' && hasName(control, name))
-  if (action === 'tick' && found.length === 0) found = near(name, offered.filter(belongsToLine))
+  if (action === 'tick' && found.length === 0)
+    found =
+      beside === undefined
+        ? near(name, offered.filter(belongsToLine))
+        : offered.filter(one => isInColumn(name, one.piece, display))
   if (beside !== undefined) found = near(beside, found)
   found = preferring(found, ({ part }) => part.around.some(({ isModal }) => isModal))
   // A question beside its button covers nothing, and may repeat that button's name.
@@ -138,14 +142,15 @@ function selectsOtherRow({ kind, piece, row }: Control, { pieces }: Display): bo
 }
 
 /** The texts that are the wanted one, by themselves or with the heading of their column, as in `Owner: demo`. */
-function placesOf(wanted: TextPattern, { pieces }: Display): Piece[] {
+function placesOf(wanted: TextPattern, display: Display): Piece[] {
   const [, column, value] = (typeof wanted === 'string' && /^(.+?): (.+)$/.exec(wanted)) || []
-  const isInColumn = (piece: Piece): boolean =>
-    column !== undefined &&
-    value !== undefined &&
-    shows(piece, value) &&
-    isCalled(bareName(columnOf(piece, pieces) ?? ''), column, 'i')
-  return pieces.filter(piece => !piece.isUnseen && (shows(piece, wanted) || isInColumn(piece)))
+  const isValue = (piece: Piece): boolean =>
+    column !== undefined && value !== undefined && shows(piece, value) && isInColumn(column, piece, display)
+  return display.pieces.filter(piece => !piece.isUnseen && (shows(piece, wanted) || isValue(piece)))
+}
+
+function isInColumn(column: TextPattern, piece: Piece | undefined, { pieces }: Display): boolean {
+  return piece !== undefined && isCalled(bareName(columnOf(piece, pieces) ?? ''), column, 'i')
 }
 
 /** Case counts in the name of a row, because `Demo` and `demo` may be two accounts. */

@@ -1,6 +1,6 @@
 // Lists a page's fields, boxes, buttons and links under their whole names.
 import { declaredLabelOf, isWording, labelBefore, labelNextTo, isPlain, type Spot } from './labels.ts'
-import { isButton, widgetOf, type Part } from './parts.ts'
+import { hasClass, isButton, widgetOf, type Part } from './parts.ts'
 import { headingOf, piecesIn, type Piece } from './pieces.ts'
 import { namesOfRow } from './row-names.ts'
 
@@ -131,12 +131,14 @@ function input(piece: Piece, labels: Map<string | undefined, Part>, pieces: Piec
   const isAfter = (one: Piece): boolean => line.indexOf(one) > line.indexOf(piece)
   const title = label.filter(one => label[0] && one.line === label[0].line && isAfter(one) === isAfter(label[0]))
   // PatternFly hides the label of a switch from screen readers.
-  const hidden = (part.labels ?? [])
-    .flatMap(ref => piecesIn(ref, pieces))
-    .filter(one => one.kind === 'image' && one.part.role === 'text')
+  const hidden = [...new Set(part.labels?.flatMap(ref => piecesIn(ref, pieces)))].filter(
+    one => one.kind === 'image' && one.part.role === 'text',
+  )
   const names = [textOf(label), textOf(title), rowName?.text, textOf(declared), ...(part.names ?? []), textOf(hidden)]
   const isStyled = kind === 'box' && (part.isUnseen || part.box.width <= 1)
-  const target = (isStyled && (labels.get(part.labels?.[0]) ?? (part.box.width <= 1 && part.around[1]))) || part
+  // The switch of Element Plus would take a click on its label twice.
+  const frame = part.around.slice(1, 2).find(outer => hasClass(outer, /-switch$/))
+  const target = (isStyled && (frame ?? labels.get(part.labels?.[0]))) || part
   return { ...piece, kind, names: names.flatMap(name => name || []), piece, label, target }
 }
 

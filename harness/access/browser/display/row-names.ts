@@ -47,7 +47,10 @@ export function namesOfRow({ line }: Piece, pieces: Piece[]): Piece[] {
 /** The heading above it, even if the markup does not declare one. */
 export function columnOf(piece: Piece, pieces: Piece[]): string | undefined {
   const { x, width } = (piece.cell ?? piece.part.around.find(({ isBlock }) => isBlock) ?? piece).box
-  const headings = headingsAbove(piece, pieces).filter(({ box }) => x - 2 <= box.x && box.x < x + width)
+  const all = headingsAbove(piece, pieces)
+  // A fixed column may cover another.
+  const aligned = all.filter(({ cell }) => cell && Math.abs(cell.box.x - x) < 2 && Math.abs(cell.box.width - width) < 2)
+  const headings = aligned.length > 0 ? aligned : all.filter(({ box }) => x - 2 <= box.x && box.x < x + width)
   return (headings.find(isWording) ?? headings.find(({ kind }) => kind === 'text'))?.text.trim()
 }
 
@@ -57,12 +60,19 @@ function headingsAbove({ row, line, part }: Piece, pieces: Piece[]): Piece[] {
   const first = piecesIn(list?.ref, pieces).find(one => one.line.length > 1)
   if (!first) return []
   // Headings that stay in view while the rows scroll are a table of their own.
-  const lines = [first.line, pieces[pieces.indexOf(first) - 1]?.line ?? []]
+  const lines = [first.line, seenBefore(first, pieces)?.line ?? []]
   const looksLikeHeadings =
     first.line.every(({ kind, owner }) => kind === 'text' && !owner) ||
     first.line.some(({ text }) => nameHeading.test(text))
   const headings = lines.find(one => one.at(-1)?.cell?.role === 'columnheader') ?? (looksLikeHeadings ? first.line : [])
   return headings === line ? [] : headings
+}
+
+/** A hidden row may measure the columns. */
+function seenBefore(piece: Piece, pieces: Piece[]): Piece | undefined {
+  let index = pieces.indexOf(piece) - 1
+  while (pieces[index]?.isUnseen) index -= 1
+  return pieces[index]
 }
 
 function precedesName(piece: Piece, column: string | undefined): boolean {
