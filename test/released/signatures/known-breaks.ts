@@ -4,6 +4,7 @@ const requires = (...places: string[]): string[] => places.map(place => `harness
 const under = (folder: string, ...lines: string[]): string[] => lines.map(line => `${folder}/${line}`)
 
 export const knownBreaks: Record<string, string[]> = {
+  '2dec18ef': [],
   '9ea6d4a4': [],
   // 9ea6d4a4 was released with all of these.
   '3dfa6047': [

@@ -1,9 +1,9 @@
-// Writes fixtures.tar.gz with the code of the release: node test/released/9ea6d4a4/record.ts CHECKOUT_OF_9ea6d4a4
+// Writes COMMIT/fixtures.tar.gz with the code of that release: node test/released/record.ts CHECKOUT COMMIT
 import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { pack, unpack } from '../archive.ts'
-import { casesOf, haywire, listedBy, resultsOf, usagesOf } from '../observe.ts'
+import { pack, unpack } from './archive.ts'
+import { casesOf, haywire, listedBy, resultsOf, usagesOf } from './observe.ts'
 
 const root = resolve(process.argv[2])
 const { buildProgram } = await import(join(root, 'app/cli/program.ts'))
@@ -48,4 +48,4 @@ const results = resultsOf(root, join(scratch, 'judged'))
 const usages = usagesOf(await buildProgram())
 writeFileSync('expected.json', JSON.stringify({ plans, results, usages, listed: listedBy(root) }))
 rmSync(scratch, { recursive: true })
-pack(folder, join(import.meta.dirname, 'fixtures.tar.gz'))
+pack(folder, join(import.meta.dirname, process.argv[3], 'fixtures.tar.gz'))
