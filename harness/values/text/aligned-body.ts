@@ -17,7 +17,7 @@ export interface Top {
 
 /** What is known of a table while its lines are read. */
 interface Shape extends Top {
-  /** the line below the headings and their rule */
+  /** the first line below the headings */
   first: Line | undefined
   /** the lines of the headings, their phrases, and whether they have the named ones */
   repeated: Set<string>
@@ -37,7 +37,7 @@ export function bodyOf(lines: Line[], start: number, top: Top): { body: Line[]; 
   const texts = top.lines.flatMap(textsOf)
   const shape: Shape = {
     ...top,
-    first: lines[start],
+    first: lines.slice(start, start + 3).find(isText),
     repeated: new Set(top.lines.map(line => line.text.trimEnd())),
     texts: new Set(texts),
     isNamed: mentions(texts, top.names),

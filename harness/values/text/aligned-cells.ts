@@ -3,26 +3,26 @@ import type { Cell } from '../layout.ts'
 import { joined, overlap, runsOf, type Span, type Word } from './lines.ts'
 import { columnsOver, type Track } from './tracks.ts'
 
+const doubt = 'is in a line that is not aligned with its columns'
+
 export function cellsOf(words: Word[], tracks: Track[]): Cell[] {
   const runs = runsOf(words)
-  if (runs.length === tracks.length && runs.every((run, at) => isOwn(run, tracks, at))) return runs.map(sureCell)
-  const cells = placed(words, tracks)
-  const unsure = firstUnsure(cells, tracks)
+  const isOneEach = runs.length === tracks.length && runs.every((run, at) => isOwn(run, tracks, at))
+  const cells = isOneEach ? runs : placed(words, tracks)
+  const unsure = Math.min(firstAdrift(cells, tracks), isOneEach ? Infinity : firstUnsure(cells, tracks))
   const pushed = unsure < tracks.length ? pushedCells(words, tracks) : undefined
-  if (pushed) return pushed.map(sureCell)
+  if (pushed) return pushed.map(cell => ({ text: joined(cell) }))
   const isUnclear = (at: number): boolean => at >= unsure || hasGap(cells[at])
   return cells.map((cell, at) => {
+    const [track, next, nextTrack] = [tracks[at]!, cells[at + 1]?.[0], tracks[at + 1]!]
     // What starts before its heading, where no cell does, may be the end of the cell before it.
-    const next = cells[at + 1]?.[0]
-    const mayGoOn =
-      next && isUnclear(at + 1) && next.start < tracks[at + 1]!.start && !tracks[at + 1]!.starts.has(next.start)
+    const mayGoOn = next && isUnclear(at + 1) && next.start < nextTrack.start && !nextTrack.starts.has(next.start)
     const mayBeBeside = cell.length === 0 && (hasGap(cells[at - 1]) || hasGap(cells[at + 1]))
-    if (!isUnclear(at) && !mayGoOn && !mayBeBeside) return sureCell(cell)
-    return { text: joined(cell), doubt: 'is in a line that is not aligned with its columns' }
+    // After a number below `#`, a second word is in a column that has no heading.
+    const hasFlags = cell.length > 1 && track.end - track.start === 1
+    return isUnclear(at) || mayGoOn || mayBeBeside || hasFlags ? { text: joined(cell), doubt } : { text: joined(cell) }
   })
 }
-
-const sureCell = (words: Word[]): Cell => ({ text: joined(words) })
 
 /** A run of words is below its heading, or else nearer to it than to any other, and no part of it is another cell. */
 function isOwn(run: Word[], tracks: Track[], at: number): boolean {
@@ -53,38 +53,61 @@ function placed(words: Word[], tracks: Track[]): Word[][] {
   return cells
 }
 
-/** The first column from which on the line may be read differently, or the number of columns. */
+const spanOf = (words: Word[]): Span | undefined => words[0] && { start: words[0].start, end: words.at(-1)!.end }
+
+/** If many cells are not aligned with their headings, the first of several words may be two cells. */
+function firstAdrift(cells: Word[][], tracks: Track[]): number {
+  const adrift = cells.map(spanOf).filter((cell, at) => {
+    const track = tracks[at]!
+    return cell && cell.start !== track.start && cell.end !== track.end && !isCentred(cell, track)
+  })
+  const first = cells.findIndex((words, at) => at > 0 && words.length > 1)
+  return first > 0 && adrift.length >= Math.max(3, cells.length / 2) ? first : Infinity
+}
+
+/** Where a cell is empty or has a gap, the others may have moved. One of them may just be indented, as in a tree. */
+function firstMoved(cells: Word[][], tracks: Track[]): number | undefined {
+  const loose = cells
+    .map(spanOf)
+    .flatMap((cell, at) => (cell && at > 0 && !isAligned(cell, tracks[at]!) && !isCentred(cell, tracks[at]!) ? at : []))
+  const [first] = loose
+  if (first === undefined || cells.some(hasGap)) return first
+  const isIndented = loose.length === 1 && cells[first]![0]!.start > tracks[first]!.start
+  return isIndented || cells.every(words => words.length > 0) ? undefined : first
+}
+
+/** The first column from which on the line may be read differently. */
 function firstUnsure(cells: Word[][], tracks: Track[]): number {
-  const spans = cells.map(words => words[0] && { start: words[0].start, end: words.at(-1)!.end })
-  // Where a cell is empty, the others may have moved. One of them may just be indented, as in a tree.
-  const loose = spans.flatMap((span, at) =>
-    span && at > 0 && !isAligned(span, tracks[at]!) && !isCentred(span, tracks[at]!) ? at : [],
-  )
-  const isIndented = loose.length === 1 && spans[loose[0]!]!.start > tracks[loose[0]!]!.start && !cells.some(hasGap)
-  const moved = isIndented || cells.every(words => words.length > 0 && !hasGap(words)) ? undefined : loose[0]
+  const spans = cells.map(spanOf)
+  const moved = firstMoved(cells, tracks)
   /** the first of the cells that only single spaces separate from this one */
   let run = 0
-  let previous: { column: number; end: number; isLong: boolean } | undefined
+  /** the first cell that reaches the next, or is indented, unlike those of other lines: any doubt goes back to it */
+  let odd = spans[0] && !isAligned(spans[0], tracks[0]!) ? 0 : Infinity
+  let previous: { column: number; end: number; isReached: boolean } | undefined
   for (const [column, cell] of spans.entries()) {
     const [words, track, next] = [cells[column]!, tracks[column]!, tracks[column + 1]]
     // A long cell may reach the start of the next column by chance. If it does, the line is a cell short.
-    if (!cell && previous?.isLong && track.filled > 0) return previous.column - 1
+    if (!cell && previous?.isReached && track.filled > 0) return odd
     if (!cell) continue
     const isJoined = previous !== undefined && cell.start - previous.end < 2
-    if (isJoined && (previous!.column < column - 1 || hasGap(cells[column - 1]) || words[0]!.text.startsWith('(')))
-      return run
-    if ((isJoined || previous?.isLong) && !isAligned(cell, track)) return run
     if (!isJoined) run = column
-    if (!overlap(cell, track.reach)) return previous?.column ?? 0
-    if (column === moved) return (previous?.column ?? -1) + 1
-    if (next && cell.end > next.start) return run
+    const isPartOfPrevious =
+      isJoined && (previous!.column < column - 1 || hasGap(cells[column - 1]) || words[0]!.text.startsWith('('))
+    const isPushed =
+      (isJoined || previous?.isReached) && !(track.isLeft ? track.starts.has(cell.start) : isAligned(cell, track))
     // One of several words may be that of the empty cell beside them.
-    if (words.length > 1 && column > 0 && !spans[column - 1] && cell.start < track.start && cell.end !== track.end)
-      return column - 1
-    if (words.length > 1 && next && !spans[column + 1] && overlap(words.at(-1)!, next.reach)) return run
-    previous = { column, end: cell.end, isLong: isJoined && track.joined * 2 <= track.filled + 1 }
+    const mayFillNext = words.length > 1 && next && !spans[column + 1] && overlap(words.at(-1)!, next.reach)
+    const mayFillPrevious =
+      words.length > 1 && column > 0 && !spans[column - 1] && cell.start < track.start && cell.end !== track.end
+    if (!overlap(cell, track.reach)) return Math.min(odd, run, previous?.column ?? 0)
+    if (column === moved || mayFillPrevious) return Math.min(odd, run, (previous?.column ?? -1) + 1)
+    if (isPartOfPrevious || isPushed || mayFillNext || (next && cell.end > next.start)) return Math.min(odd, run)
+    const isReached = isJoined && track.joined * 2 <= track.filled + 1
+    if (isReached) odd = Math.min(odd, column - 1)
+    previous = { column, end: cell.end, isReached }
   }
-  return tracks.length
+  return Infinity
 }
 
 const isAligned = (cell: Span, track: Track): boolean => track.starts.has(cell.start) || track.ends.has(cell.end)

@@ -55,7 +55,8 @@ export function borderedTable(lines: Line[], start: number, presumes: boolean): 
   const columns = Array.from({ length: width }, (_, at) => columnOf(headings.map(texts => texts[at] ?? '')))
   const places = new Set(barPlaces(top))
   const rows = withWrappedCells(body.map(line => rowOf(line, { width, isFramed, places })))
-  const isUneven = headings.some(texts => texts.length !== width)
+  const ruled = hasHeadings ? lines[rule]!.text.split(/[-=─━═]{2,}/).length - 1 : width
+  const isUneven = ruled > width || headings.some(texts => texts.length !== width)
   const doubt = isUneven ? { doubt: 'has headings that span several columns' } : {}
   return { table: { titles: titles.filter(title => title !== ''), columns, rows, ...doubt }, start, end }
 }

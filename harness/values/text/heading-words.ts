@@ -37,7 +37,7 @@ export function splitHeadings(top: Line, lines: Line[], names: string[]): Span[]
     return (
       (named.edges.has(at) && one.against === 0 && one.tight === 0) ||
       isSure(one) ||
-      (hasNarrowGaps && isLikely(one) && one.tight > 0)
+      (hasNarrowGaps && one.against === 0 && one.tight > 0)
     )
   }
   const spans: Span[] = []
@@ -70,7 +70,8 @@ function kindOf([earlier, before, word]: [Word?, Word?, Word?], left: Span, righ
     if (before && overlap(before, left)) return overlap(word!, right) ? 'wide' : undefined
     return start === right.start ? 'lone' : undefined
   }
-  if (!isAligned) return 'against'
+  const isOverflow = before.start < left.start && earlier?.end === before.start - 1 && !/^\d/.test(before.text)
+  if (!isAligned || isOverflow) return 'against'
   const isPadded = before.start > left.start && before.end === left.end && before.start - (earlier?.end ?? -2) > 1
   return isPadded ? 'padded' : 'tight'
 }

@@ -12,7 +12,7 @@ export interface Found {
 /** Headings are words. A number, an address, `label:` or `key=value` is a sign of data. */
 export function mayBeHeadings(texts: string[]): boolean {
   const isData = (text: string): boolean =>
-    /^[-+]?\d[^\p{L}]*$|\d[.:/]\d|[:：](?:[ \d]|$)|=|[,;{}]$|---|^(?:\S+ ){4,}\S*\.$/u.test(text)
+    /^[-+]?\d[^\p{L}]*$|\d[.:/]\d|[:：](?:[ \d]|$)|=|[,;{}]$|---|^- |^(?:\S+ ){4,}\S*\.$/u.test(text)
   return texts.filter(text => /\p{L}/u.test(text)).length >= 2 && !texts.some(isData)
 }
 

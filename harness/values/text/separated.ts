@@ -2,18 +2,20 @@
 import { parse } from 'csv-parse/sync'
 import { barredCells, hasBar } from './bordered.ts'
 import { endOfRun, isText, tidy, type Line } from './lines.ts'
-import { columnOf, isTooSparse, sparseTable, unevenRow, withoutFooter, type Found } from './rows.ts'
+import { columnOf, isFooter, isTooSparse, sparseTable, unevenRow, withoutFooter, type Found } from './rows.ts'
 
 export type Splitter = (line: Line) => string[]
 
 const atTabs: Splitter = line => line.text.split('\t').map(tidy)
 
 const atCommas: Splitter = ({ text }) => {
-  if (!text.includes('"')) return text.split(',').map(tidy)
+  const quotes = text.split('"').length - 1
+  if (quotes === 0) return text.split(',').map(tidy)
+  // Quotes that do not end in this line make it an uneven row.
+  if (quotes % 2 === 1) return [tidy(text)]
   try {
     return (parse(text, { relax_quotes: true })[0] ?? []).map(tidy)
   } catch {
-    // The quotes do not end in this line, which makes it an uneven row.
     return [tidy(text)]
   }
 }
@@ -42,7 +44,8 @@ export function separatedTable(
   if (!isHeading(headings) || (split === atTabs && headings.includes(''))) return undefined
   const fits = (line: Line | undefined): boolean => isText(line) && split(line).length === width
   const next = lines.slice(start + 1, start + 6).filter(isText)
-  if (split === atTabs && next.some(line => split(line).length > width) && !next.some(fits)) return undefined
+  const isOther = (line: Line): boolean => (split === atCommas ? !isFooter(line.text, 0) : split(line).length > width)
+  if (next.some(isOther) && !next.some(fits)) return undefined
 
   const end = endOfRun(lines, start + 1, (line, at) => isText(line) || (fits(lines[at + 1]) && !line.isRule))
   const others = lines.slice(start + 1, end).filter(line => isText(line) && line.text !== top.text)

@@ -8,6 +8,8 @@ export interface Track extends Span {
   ends: Set<number>
   /** all that the heading and the words below it cover */
   reach: Span
+  /** whether most cells start with the heading */
+  isLeft: boolean
   /** in how many lines the column has a word */
   filled: number
   /** in how many of them only a single space is before that word */
@@ -38,6 +40,7 @@ export function tracksOf(lines: Word[][], spans: Span[]): Track[] {
       starts: new Set([start, ...usual(starts)]),
       ends: new Set([end, ...usual(ends)]),
       reach: { start: starts.reduce((a, b) => Math.min(a, b), start), end: ends.reduce((a, b) => Math.max(a, b), end) },
+      isLeft: starts.filter(edge => edge === start).length * 2 > starts.length,
       filled: starts.length,
       joined: firsts[at]!.filter(({ gap }) => gap === 1).length,
     }

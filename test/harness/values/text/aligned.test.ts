@@ -250,6 +250,40 @@ router#`,
     text: 'Node     State    Role     Lag\na        up       main     0\nlong-node-name down     spare    7',
     read: ['Node|State|Role|Lag', 'a|up|main|0', 'long-node-name|down|spare|7'],
   },
+  {
+    name: 'headings of two lines above one rule',
+    text: `
+Module  Sensor   MajorThresh   Status
+                 (Celsius)
+--------------------------------------
+1       ASIC     101           ok`,
+    read: ['Module|Sensor|MajorThresh (Celsius)|Status', '1|ASIC|101|ok'],
+  },
+  {
+    name: 'rows that are apart from their headings, and not aligned with them',
+    text: 'major  minor  name\n\n 254       0   vda',
+    read: ['major|minor|name', '254|0|vda'],
+  },
+  {
+    name: 'subtitles between the rows',
+    text: `
+Node   Priority Status     Preempt
+
+Redundancy group: 0 , Failover count: 1
+node0  100      primary    no
+node1  0        lost       n/a`,
+    read: ['Node|Priority|Status|Preempt', '?|?|?|?', 'node0|100|primary|no', 'node1|0|lost|n/a'],
+  },
+  {
+    name: 'a heading whose second word is above a space in some cells',
+    text: 'Device    Local Intrfce Holdtme   Port ID\nr1        Gig 1/0/10    144       Fas 0/0\nphone     Gig 1/0/2     125       Port 1',
+    read: ['Device|Local Intrfce|Holdtme|Port ID', 'r1|Gig 1/0/10|144|Fas 0/0', 'phone|Gig 1/0/2|125|Port 1'],
+  },
+  {
+    name: 'flags without a heading',
+    text: '#     NAME    MTU\n0     ether1  1500\n1 X   ether2  1500',
+    read: ['#|NAME|MTU', '0|ether1|1500', '?|ether2|1500'],
+  },
   { name: 'no rows', text: 'NAME   READY   STATUS\n', read: ['NAME|READY|STATUS'] },
 ])('$name', ({ text, read }) => {
   expect(tables(text)).toEqual([read])
@@ -294,6 +328,14 @@ db     1/1     3d`
     ['NAME|READY|AGE', 'db|1/1|3d'],
   ])
   expect(headed(text).map(({ titles }) => titles)).toEqual([['Pods'], ['Services'], []])
+})
+
+test('the same headings below another title start another table', () => {
+  const text = 'Site a:\nNode  State\nn1    up\n\nSite b:\nNode  State\nn2    down'
+  expect(headed(text).map(({ titles, rows }) => [titles, rows.length])).toEqual([
+    [['Site a'], 1],
+    [['Site b'], 1],
+  ])
 })
 
 test('half of a heading is no column', () => {

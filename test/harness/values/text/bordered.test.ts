@@ -129,6 +129,12 @@ c: connection refused
   expect(tables(text)).toEqual(read)
 })
 
+test('headings that span several columns make a table doubtful', () => {
+  const text =
+    '+------------------+\n| Port | Status     |\n|------+-----+------|\n| 1    | Up  | Full |\n+------------------+'
+  expect(headed(text).map(({ doubt }) => doubt)).toEqual(['has headings that span several columns'])
+})
+
 test('by number, a box has headings only above a rule that rows may follow', () => {
   expect(numbered('+-----+------+\n| web | down |\n+-----+------+')).toEqual([['web|down']])
   expect(numbered('+-----+------+\n| web | down |\n| db  | up   |\n+-----+------+')).toEqual([['web|down', 'db|up']])

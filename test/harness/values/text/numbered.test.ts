@@ -21,6 +21,11 @@ test.for([
   },
   { name: 'bars', text: 'a|streaming|0\nb|start failed|', read: [['a|streaming|0', 'b|start failed|']] },
   { name: 'tabs', text: 'a\tup\nb\tnot up\nc', read: [['a|up', 'b|not up', '?|?']] },
+  {
+    name: 'commas and spaces',
+    text: '8e9e, started, n1\n9e9e, not started, ',
+    read: [['8e9e|started|n1', '9e9e|not started|']],
+  },
   { name: 'commas', text: 'a,up,0\nb,not up,', read: [['a|up|0', 'b|not up|']] },
   {
     name: 'a single line',
