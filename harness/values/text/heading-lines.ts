@@ -47,6 +47,7 @@ function isTightHeadingLine(lines: Line[], at: number, isNamed: boolean): boolea
     return texts.length > 2 && texts.every(text => /^[\p{Lu}_-]+$/u.test(text))
   }
   const isAligned = (row: Line): boolean =>
-    (isNamed || row.phrases.length > 1) && alignedCount(row.words, words) >= Math.max(2, words.length - 1)
+    (row.phrases.length > 1 || (isNamed && !hasLabel(row))) &&
+    alignedCount(row.words, words) >= Math.max(2, words.length - 1)
   return lines[at + 1]?.text.trim() !== '' && below.some(isAligned)
 }

@@ -42,11 +42,13 @@ function headedTable(lines: Line[], at: number, free: number, names: string[], p
   return separated ?? (isHeadingLine(lines, at, names) ? alignedTable(lines, at, free, names) : undefined)
 }
 
-/** Whether better headings follow at once: with a rule below them, or with the names that this line lacks. */
+/** Whether better headings follow at once: with a rule below them, or with the names and more of a table's shape. */
 function isAboveHeadings(lines: Line[], at: number, names: string[]): boolean {
   for (let next = at + 1; next < at + tallest && isText(lines[next]); next++) {
     const isRuled = lines[next + 1]?.isRule === true && isText(lines[next + 2])
-    const isNamed = mentions(textsOf(lines[next]!), names) && !mentions(textsOf(lines[at]!), names)
+    const isBetter =
+      !mentions(textsOf(lines[at]!), names) || (lines[at]!.phrases.length === 1 && lines[next]!.phrases.length > 1)
+    const isNamed = isBetter && mentions(textsOf(lines[next]!), names)
     if ((isRuled || isNamed) && isHeadingLine(lines, next, names)) return true
   }
   return false

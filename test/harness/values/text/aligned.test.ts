@@ -338,6 +338,11 @@ test('the same headings below another title start another table', () => {
   ])
 })
 
+test('a title that has the named heading as a word is not the headings', () => {
+  const text = 'OSPF Process ID BLU VRF BLU\nInterface    ID     State\nVlan10       1      DR'
+  expect(tables(text, ['ID'])).toEqual([['Interface|ID|State', 'Vlan10|1|DR']])
+})
+
 test('half of a heading is no column', () => {
   const text = 'Port   Admin State   Speed\nha1    admin down    0'
   expect(tables(text, ['State'])).toEqual([['Port|Admin State|Speed', 'ha1|admin down|0']])
