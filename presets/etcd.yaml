@@ -4,7 +4,11 @@ recognize: (^|/)etcd($|[ :@])|^ETCD_INITIAL_CLUSTER$
 endpoints:
   client: tcp://NODE:2379
   # This page reads through Raft, so it fails without a leader. It is a command because the scheme is not known here.
-  health: { command: 'eval "$ETCD_FUNCTIONS"; page health "$HAYWIRE_ADDRESS"', json: $.health, equals: true }
+  health:
+    command: eval "$ETCD_FUNCTIONS"; page health "$HAYWIRE_ADDRESS"
+    json: $.health
+    equals: true
+    expect: '"true"' # Without this key, a target file that removes it would be refused.
 onNodes:
   env:
     ETCD_FUNCTIONS: &functions |
