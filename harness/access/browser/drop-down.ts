@@ -38,7 +38,7 @@ export function isDropDown({ kind, part }: Control, onlyTypes: boolean): boolean
 }
 
 /** Whether the closed list shows this option, by itself or among others. */
-export function showsOption({ ref }: Part, value: string, { parts }: Display): boolean {
+export function showsOption({ ref }: Part, value: string, { parts = [] }: Display): boolean {
   const own = parts.find(part => part.ref === ref)
   const widget = own && widgetOf(own)
   const texts = parts.filter(part => widget && part.around.includes(widget) && part.text !== undefined)
@@ -146,7 +146,7 @@ class DropDown {
     return all
   }
 
-  #isOpen({ parts }: Display): boolean {
+  #isOpen({ parts = [] }: Display): boolean {
     return parts.find(({ ref }) => ref === this.#part.ref)?.marks?.attributes['aria-expanded'] === 'true'
   }
 
@@ -168,7 +168,7 @@ function isSearchable({ role, marks, isUnseen }: Part): boolean {
   return role === 'field' && !isUnseen && marks?.attributes.readonly === undefined
 }
 
-function optionsOn({ parts }: Display): Option[] {
+function optionsOn({ parts = [] }: Display): Option[] {
   const isOption = (part: Part): boolean =>
     part.marks?.attributes.role === 'option' || hasClass(part, /-select-item-option$/)
   // A menu of PatternFly is a list only if its entries have boxes. Otherwise they are actions.

@@ -23,7 +23,7 @@ export async function scroll(list: Part, y: number): Promise<void> {
 }
 
 /** Where to scroll next, so that the views overlap. Undefined at the end. A list may grow as its rows are measured. */
-export function nextTop({ ref }: Part, { parts }: Display, top: number): number | undefined {
+export function nextTop({ ref }: Part, { parts = [] }: Display, top: number): number | undefined {
   const { height = 0, viewHeight = 0 } = parts.find(part => part.ref === ref)?.scroll ?? {}
   return top + viewHeight < height ? top + Math.max(1, viewHeight - 2) : undefined
 }

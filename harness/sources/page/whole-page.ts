@@ -96,5 +96,5 @@ function isWanted({ pager, tables }: Paging, view: View, reading: Reading): bool
 /** A dialog covers the rest of the page. */
 function isReachable(element: Shown, { display, parts }: View): boolean {
   const isModal = (part: { isModal?: boolean; isUnseen?: boolean }): boolean => part.isModal === true && !part.isUnseen
-  return !display.parts.some(isModal) || parts.get(element)?.around.some(isModal) === true
+  return !display.parts?.some(isModal) || parts.get(element)?.around.some(isModal) === true
 }

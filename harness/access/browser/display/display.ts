@@ -6,7 +6,7 @@ import { partsOf, type Part } from './parts.ts'
 import { piecesOf, type Piece } from './pieces.ts'
 
 export interface Display {
-  parts: Part[]
+  parts?: Part[]
   pieces: Piece[]
   controls: Control[]
 }

@@ -26,7 +26,7 @@ export function treeOf(display: Display): Tree {
   const cells = new Set<string | undefined>()
   let piece: Piece | undefined
   let lastText: Part | undefined
-  for (const part of display.parts) {
+  for (const part of display.parts ?? []) {
     const own = pieces.get(part)
     piece = own ?? piece
     const parent = part.around[1] ? nodes.get(part.around[1]) : root
