@@ -1,5 +1,5 @@
 // Reads and steps work on the statistics page of Debian's HAProxy.
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { readableOf } from '../../harness/access/http/html-layout.ts'
 import { select } from '../../harness/values/select.ts'
@@ -18,7 +18,8 @@ async function states(): Promise<string[]> {
 
 beforeAll(async () => {
   haproxy = await startHaproxy()
-  await expect.poll(states).toEqual(['web/web-1 UP', 'web/web-2 DOWN', 'api/web-2 UP'])
+  const checked = ['web/web-1 UP', 'web/web-2 DOWN', 'api/web-2 UP']
+  await vi.waitFor(async () => expect(await states()).toEqual(checked), { timeout: 120_000, interval: 250 })
 })
 afterAll(() => Promise.all([browser.close(), haproxy[Symbol.asyncDispose]()]))
 

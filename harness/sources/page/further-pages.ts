@@ -42,7 +42,6 @@ export async function addFurtherPages(view: View, paging: Paging, browsing: Brow
   if (turner.offset !== 0) throw new PagesUnread(inoperable)
   while (turner.pager?.hasLater) later.push(await turner.turn(1))
   const views = [...earlier, view, ...later]
-  const output = views.map(one => one.output).reduce(merged)
   const pagers = views.flatMap(one => turner.pagerIn(one) ?? [])
   const { pages = views.length, total } = paging.pager
   if (pagers.some(one => one.total !== total) || views.length !== pages)
@@ -53,6 +52,9 @@ export async function addFurtherPages(view: View, paging: Paging, browsing: Brow
   const [table] = paged
   if (paging.tables.length > 0 && paged.length !== 1)
     throw new PagesUnread('has a pager that may belong to another table')
+  const rowsIn = (one: View): string[] => (table ? turner.rowsOf(table, one).split('\n') : [])
+  const [first = view, ...others] = views
+  const output = others.reduce((known, one) => merged(known, one.output, rowsIn(one)), first.output)
   view.output = { ...output, controls: view.output.controls }
   if (!table) return
   const parts = views.flatMap(one => counterpartOf(table, view, one) ?? [])

@@ -33,10 +33,11 @@ export function counterpartOf(table: FoundTable, own: View, other: View): FoundT
   return alike(other)[alike(own).indexOf(table)]
 }
 
-/** Puts each new line before the known line that follows it. */
-export function merged(known: Output, further: Output): Output {
+/** Puts each new line before the known line that follows it. The `rows` are new even if they look like known ones. */
+export function merged(known: Output, further: Output, rows: string[] = []): Output {
   const lines = linesOf(known)
   const places = new Map(lines.map(({ text }, index) => [text, index]))
+  for (const row of rows) places.delete(row)
   const added = new Map<number, Line[]>()
   let at = lines.length
   for (const line of linesOf(further).toReversed()) {

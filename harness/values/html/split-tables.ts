@@ -63,7 +63,8 @@ function isTitle({ head, body }: TablePart): boolean {
 
 function lacksBody({ element, head, body }: TablePart): boolean {
   const isHeader = (node: Shown): boolean => hasClass(node, /head(?:er)?(?:$|[-_](?:wrapper|table))/i)
-  const hasBody = allIn([element]).some(({ role }) => role === 'tbody' || role === 'rowgroup')
+  const groups = allIn([element]).filter(({ role }) => role === 'tbody' || role === 'rowgroup')
+  const hasBody = groups.some(group => group !== head[0]?.element.parent)
   return head.length > 0 && body.length === 0 && !hasBody && around(element).slice(0, 3).some(isHeader)
 }
 

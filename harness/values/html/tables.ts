@@ -21,7 +21,7 @@ export function tableOf({ element, titles, head, body, doubt }: TablePart): Read
   const width = [...head, ...body].reduce((most, { slots }) => Math.max(most, slots.length), 0)
   const isWide = (row: GridRow): boolean => width > 1 && cellsOf(row).length === 1 && row.slots.length > 1
   const notes = body.filter(isWide)
-  const isPlaceholder = body.length === 1 && notes.some(row => marks(row, emptyState))
+  const isPlaceholder = body.length === 1 && body.every(row => (width === 1 || isWide(row)) && saysEmpty(row))
   const data = isPlaceholder ? [] : body.filter(row => !isExpansion(row))
   const all = Array.from({ length: width }, (_, column) => column)
   const kept = all.filter(column => head.length === 0 || !onlyOperates(column, head, data))
@@ -52,6 +52,13 @@ export function isExpansion(row: GridRow): boolean {
 
 function marks({ element }: GridRow, pattern: RegExp): boolean {
   return allIn([element], ({ role }) => role === 'table').some(node => hasClass(node, pattern))
+}
+
+/** PatternFly reports an error with the same component. */
+function saysEmpty(row: GridRow): boolean {
+  const own = [row.element, ...cellsOf(row)]
+  const isMarked = row.slots.length > 1 ? marks(row, emptyState) : own.some(node => hasClass(node, emptyState))
+  return isMarked && !marks(row, /-(?:danger|error|warning)$/)
 }
 
 function isSpinner(row: GridRow): boolean {

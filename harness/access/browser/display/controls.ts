@@ -80,9 +80,11 @@ export function wholeName(piece: Piece): string {
 }
 
 /** The hidden field of a drop-down list, or a button that opens one. */
-function opensOptions({ role, isUnseen, marks }: Part): boolean {
+function opensOptions({ role, isUnseen, marks, labels = [], around }: Part): boolean {
   const { role: declared, 'aria-haspopup': popup = '' } = marks?.attributes ?? {}
-  return isUnseen ? role === 'field' && declared === 'combobox' : role === 'button' && /^(?:listbox|menu)$/.test(popup)
+  if (isUnseen) return role === 'field' && declared === 'combobox'
+  const isInput = labels.length > 0 || around.some(outer => outer.role === 'form')
+  return role === 'button' && (popup === 'listbox' || (popup === 'menu' && isInput))
 }
 
 function select(part: Part, pieces: Piece[]): Control | undefined {

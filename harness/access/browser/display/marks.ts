@@ -38,8 +38,8 @@ export function marksInFrame(): string {
     const style = getComputedStyle(element)
     const attributes: Record<string, string> = {}
     // A field's name hides the property of that name on its form.
-    for (const name of Element.prototype.getAttributeNames.call(element))
-      if (wanted.test(name)) attributes[name] = Element.prototype.getAttribute.call(element, name) ?? ''
+    for (const name of HTMLElement.prototype.getAttributeNames.call(element))
+      if (wanted.test(name)) attributes[name] = HTMLElement.prototype.getAttribute.call(element, name) ?? ''
     if (element instanceof HTMLFormElement) return { attributes, tag: 'form' }
     const own: Marks = { attributes, tag: element.localName, background: paintOf(style.backgroundColor) }
     if (style.display.startsWith('inline')) own.isInline = true
@@ -76,7 +76,7 @@ export function marksInFrame(): string {
 
   /** The browser converts any colour space. */
   function paintOf(colour: string): Paint | undefined {
-    if (!paints.has(colour) && colour !== 'rgba(0, 0, 0, 0)' && CSS.supports('color', colour)) {
+    if (!paints.has(colour) && colour !== 'rgba(0, 0, 0, 0)' && /^(?!url)\w+\(/.test(colour)) {
       canvas ??= new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })
       if (!canvas) return undefined
       for (const layer of ['white', colour]) {

@@ -65,7 +65,7 @@ test.for<[string, string, string[]]>([
   ],
   [
     'headings above rows that are not marked',
-    `<div class=grid-header><table>${head}</table></div><div><div>a</div><div>down</div></div>`,
+    `<div class=grid-header><table><tbody>${head}</table></div><div><div>a</div><div>down</div></div>`,
     [': Name | State (has headings whose rows were not found)'],
   ],
   [
@@ -100,6 +100,11 @@ test.for<[string, string, string[]]>([
     'a message that may be an error',
     `<table>${head}<tr><td colspan=2>Fehler</table>`,
     [': Name | State (shows a message instead of rows)', 'Fehler | Fehler (spans several columns)'],
+  ],
+  [
+    'an empty state for an error',
+    `<table>${head}<tr><td colspan=2><p class="pf-v6-c-empty-state pf-m-danger">x</table>`,
+    [': Name | State (shows a message instead of rows)', 'x | x (spans several columns)'],
   ],
   ['a table that loads', `<div aria-busy=true><table>${head}</table></div>`, [': Name | State (is still loading)']],
   [
