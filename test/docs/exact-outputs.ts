@@ -77,7 +77,7 @@ export const outputs: Outputs[] = [
   [/crm_node -l/, '1 db-1 lost\n2 db-2 lost\n3 db-3 member', ['2 lost', '2 member']],
   [/crm_attribute/, 'u1', ['u1', 'none']],
   ...eitherWay(/@.local.* count 1/, /@.local.* count 0/, addresses, '2.10"', '2.100"'),
-  [/\/(?:status)? equals/, 'db-1', ['db-1', 'db-10']],
+  [/\/(?:status)? equals \$HAYWIRE_PRIMARY/, 'db-1', ['db-1', 'db-10']],
   [/is-active/, 'active', ['active', 'activating']],
   [/select 1/, '1', ['1', 'ERROR: line 1']],
   [/select sender_host/, '192.0.2.2', ['2.2', '2.20'], ['192.0.2.2', '']],
