@@ -1,5 +1,5 @@
 // The lines of an output, with the place of each word on a terminal.
-import stringWidth from 'string-width'
+import { library } from '../libraries.ts'
 
 /** Terminal columns from `start` up to, but without, `end`. */
 export interface Span {
@@ -52,7 +52,7 @@ export const textsOf = (line: Line): string[] => line.phrases.map(phrase => phra
 export function widthOf(text: string): number {
   if (/^[ -~]*$/.test(text)) return text.length
   // Splitting a long text into characters takes more than linear time.
-  return (text.match(/.{1,200}/gsu) ?? []).reduce((sum, piece) => sum + stringWidth(piece), 0)
+  return (text.match(/.{1,200}/gsu) ?? []).reduce((sum, piece) => sum + library('string-width').default(piece), 0)
 }
 
 export const isBlank = (line: Line | undefined): boolean => line === undefined || line.words.length === 0

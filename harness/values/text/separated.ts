@@ -1,5 +1,5 @@
 // Reads tables whose cells have a tab, a bar or a comma between them, and no rule below their first line.
-import { parse } from 'csv-parse/sync'
+import { library } from '../libraries.ts'
 import { barredCells, hasBar } from './bordered.ts'
 import { endOfRun, isText, tidy, type Line } from './lines.ts'
 import { columnOf, isFooter, isTooSparse, sparseTable, unevenRow, withoutFooter, type Found } from './rows.ts'
@@ -14,7 +14,7 @@ const atCommas: Splitter = ({ text }) => {
   // Quotes that do not end in this line make it an uneven row.
   if (quotes % 2 === 1) return [tidy(text)]
   try {
-    return (parse(text, { relax_quotes: true })[0] ?? []).map(tidy)
+    return (library('csv-parse/sync').parse(text, { relax_quotes: true })[0] ?? []).map(tidy)
   } catch {
     return [tidy(text)]
   }
