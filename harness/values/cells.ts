@@ -24,16 +24,18 @@ export function headingsOf({ row, column }: CellSelector): string[] {
 
 /** The first column, apart from one of boxes or marks. */
 export function nameColumnOf({ rows }: Table): number {
-  const firsts = rows.map(({ cells }) => cells.findIndex(({ text }) => /[\p{L}\d]/u.test(text) && text !== '[x]'))
+  const firsts = rows.map(({ cells }) =>
+    cells.findIndex(({ text }) => /[\p{L}\d]/u.test(text) && !/^\[[x ]\]/.test(text)),
+  )
   const first = firsts.reduce((least, index) => (index < 0 ? least : Math.min(least, index)), Infinity)
   return first === Infinity ? 0 : first
 }
 
 export function selectCells({ cell = {}, attribute }: Selector, all: Table[], text: string): Selection {
   const tables = cell.table === undefined ? all : named(cell.table, all, ({ titles }) => titles)
-  if (all.length === 0) return doubted(`has no table, but ${sayText(text)}`)
+  if (all.length === 0) return doubted(`showed no table, but ${sayText(text)}`)
   if (tables.length === 0)
-    return doubted(`has no table "${cell.table}", only ${sayNames(all.flatMap(({ titles }) => titles))}`)
+    return doubted(`showed no table "${cell.table}", only ${sayNames(all.flatMap(({ titles }) => titles))}`)
   const fitting = tables.flatMap(table => fit(cell, table) ?? [])
   const doubt = whyUnclear(cell, fitting, tables, text)
   if (doubt !== undefined) return doubted(doubt)
@@ -45,7 +47,7 @@ export function selectCells({ cell = {}, attribute }: Selector, all: Table[], te
   const why = gap ?? fitting.flatMap(one => nearMiss(cell, one))[0]
   if (why !== undefined) return doubted(why)
   const others = fitting.flatMap(({ table, filters }) => table.rows.map(row => shownAt(row, filters[0]?.column)))
-  const lack = cell.row ? `has no row ${sayRow(cell.row)}${sayOthers(others)}` : 'has a table without rows'
+  const lack = cell.row ? `showed no row ${sayRow(cell.row)}${sayOthers(others)}` : 'showed a table without rows'
   return { values, lack, isEmptyList: !cell.row, isLoose }
 }
 
@@ -91,15 +93,15 @@ function whyUnclear(cell: CellSelector, fitting: Fitting[], tables: Table[], tex
   if (fitting.length === 0) {
     const headings = tables.flatMap(({ columns }) => columns.map(([heading = '']) => heading))
     const instead = headings.some(Boolean) ? `only with ${sayNames(headings)}` : `but ${sayText(text)}`
-    return `has no table with the column${names.length > 1 ? 's' : ''} ${sayNames(names)}, ${instead}`
+    return `showed no table with the column${names.length > 1 ? 's' : ''} ${sayNames(names)}, ${instead}`
   }
   if (fitting.length > 1 && names.length === 0 && cell.row === undefined)
-    return `has ${fitting.length} tables: name a \`column\` of the right one`
+    return `showed ${fitting.length} tables: name a \`column\` of the right one`
   for (const { table } of fitting) {
     const twice = names.find(name => indexesOf(name, table).length > 1)
     const options = indexesOf(twice ?? '', table).map(index => `${index + 1} "${table.columns[index]?.[0]}"`)
-    if (twice !== undefined) return `has several columns "${twice}": name one of ${options.join(', ')}`
-    if (table.doubt !== undefined) return `has a table that ${table.doubt}`
+    if (twice !== undefined) return `showed several columns "${twice}": name one of ${options.join(', ')}`
+    if (table.doubt !== undefined) return `showed a table that ${table.doubt}`
   }
   return undefined
 }
@@ -151,7 +153,7 @@ function unreadableRow(fitting: Fitting): string[] {
         : texts.some(one => row.lines.some(line => line.includes(one))),
     )
   const row = table.rows.find(one => !isChosen(one, fitting) && mayBeChosen(one))
-  return row ? [`has a row whose cells cannot be told apart: ${sayText(row.lines.join(' '))}`] : []
+  return row ? [`showed a row whose cells cannot be told apart: ${sayText(row.lines.join(' '))}`] : []
 }
 
 /** A row that the user has probably meant: its name is in another column, in other letters, or has an addition. */
@@ -166,7 +168,9 @@ function nearMiss({ row: wanted }: CellSelector, { table, filters }: Fitting): s
     )
     if (!filters.every(({ texts }, index) => isNear(textAt(row, near[index]), texts))) continue
     const found = near.map(column => `${table.columns[column]?.[0] || column + 1}: ${sayText(shownAt(row, column))}`)
-    return [`has no row ${sayRow(wanted ?? '')}, but one like it: if you mean that, write row: { ${found.join(', ')} }`]
+    return [
+      `showed no row ${sayRow(wanted ?? '')}, but one like it: if you mean that, write row: { ${found.join(', ')} }`,
+    ]
   }
   return []
 }

@@ -9,12 +9,12 @@ export function selectFields({ field = [], attribute }: Selector, fields: Field[
   const labelled = named(label, fields, one => [one.label])
   if (labelled.length === 0) {
     const instead = fields.length > 0 ? `only ${sayNames(fields.map(one => one.label))}` : `but ${sayText(text)}`
-    return absent(`has no field "${label}", ${instead}`)
+    return absent(`showed no field "${label}", ${instead}`)
   }
   const found = labelled.filter(({ under }) => isWithin(sections, under))
   if (found.length === 0) {
     const others = sayNames(labelled.flatMap(({ under }) => under))
-    return absent(`has no field "${label}" under ${sayNames(sections)}, only under ${others}`)
+    return absent(`showed no field "${label}" under ${sayNames(sections)}, only under ${others}`)
   }
   const saysSection = labelled.length > 1
   return {

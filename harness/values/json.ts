@@ -36,11 +36,11 @@ export function selectJson(path: string, text: string): Selection {
   for (const segment of segments) {
     const found = nodes.map(node => [...segment.lazyResolve([node])])
     const odd = nodes.find((node, index) => found[index]?.length === 0 && !mayLack(segment, node))
-    const missing = odd && `has no ${segment.toString()} in ${placeOf(odd)}, but ${sayContent(odd.value)}`
+    const missing = odd && `showed no ${segment.toString()} in ${placeOf(odd)}, but ${sayContent(odd.value)}`
     if (found.every(one => one.length === 0)) {
       const doubt = gap ?? missing ?? whyNoMatch(segment, nodes)
       const isEmptyList = !segments.some(picksItems) && nodes.every(({ value }) => itemsOf(value)?.length === 0)
-      return doubt === undefined ? { values: [], lack: `has nothing at ${path}`, isEmptyList } : absent(doubt)
+      return doubt === undefined ? { values: [], lack: `showed nothing at ${path}`, isEmptyList } : absent(doubt)
     }
     gap ??= missing && `${missing}: if that is right, select the others with a filter, or add \`count\``
     nodes = found.flat()
@@ -129,7 +129,7 @@ function whyNoMatch(segment: Segment, lists: JSONPathNode[]): string | undefined
     const [key, other] = right instanceof expressions.RelativeQuery ? [right, left] : [left, right]
     if (!(key instanceof expressions.RelativeQuery)) return undefined
     const values = items.flatMap(item => key.path.query(item).values())
-    if (values.length === 0) return `has no item with ${key.toString()}, but with ${sayContent(items[0])}`
+    if (values.length === 0) return `showed no item with ${key.toString()}, but with ${sayContent(items[0])}`
     const wanted: unknown = 'value' in other ? other.value : undefined
     const isAlike = (value: JSONValue): boolean =>
       operator === '=='
@@ -138,7 +138,7 @@ function whyNoMatch(segment: Segment, lists: JSONPathNode[]): string | undefined
     const alike = wanted === undefined || values.includes(wanted as JSONValue) ? undefined : values.find(isAlike)
     return alike === undefined
       ? undefined
-      : `has ${key.toString()} as ${JSON.stringify(alike).slice(0, 80)}, which the filter writes in another way`
+      : `showed ${key.toString()} as ${JSON.stringify(alike).slice(0, 80)}, which the filter writes in another way`
   }
   if (items.length === 0) return undefined
   return segment.selectors.flatMap(one => (one instanceof kinds.FilterSelector && whyNot(one.expression)) || [])[0]

@@ -45,12 +45,12 @@ export function selectMetric(selector: string, text: string): Selection {
     .filter(({ labels }) => matchers.every(one => matches(one, labels.get(one.label) ?? '')))
     .map(({ sample }) => metricValue(sample))
   if (values.length > 0) return { values }
-  const lack = `has no series ${selector}`
+  const lack = `showed no series ${selector}`
   if (samples.length === 0 && !text.includes(`# TYPE ${wanted} `)) {
     const names = samplesIn(text).map(sample => sample.name)
     const alike = names.filter(one => one.split('_')[0] === wanted.split('_')[0])
     const instead = names.length > 0 ? `only ${sayNames(alike.length > 0 ? alike : names)}` : `but ${sayText(text)}`
-    return doubted(`has no metric ${wanted}, ${instead}`)
+    return doubted(`showed no metric ${wanted}, ${instead}`)
   }
   const others = lack + sayOthers(samples.map(({ sample }) => sample.series))
   const isMistyped = samples.length > 0 && matchers.some(({ label }) => samples.every(one => !one.labels.has(label)))

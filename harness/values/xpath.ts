@@ -120,7 +120,7 @@ function misspelt(path: string, code: string): Selection | undefined {
   for (const [, , wanted = ''] of path.matchAll(/(["'])(.+?)\1/g)) {
     const found = Array.from(code.matchAll(new RegExp(`["'>](${RegExp.escape(wanted)})["'<]`, 'gi')), ([, one]) => one)
     if (found.length > 0 && !found.includes(wanted))
-      return doubted(`has "${found[0]}", which the path writes "${wanted}"`)
+      return doubted(`showed "${found[0]}", which the path writes "${wanted}"`)
   }
   return undefined
 }
@@ -131,7 +131,7 @@ function nothingAt(path: string, evaluate: Evaluate, { documentElement: root }: 
   const at = steps.findIndex((_, index) => evaluate(joined(steps.slice(0, index + 1))).length === 0)
   const step = steps[at]
   const parents = (at > 0 ? evaluate(joined(steps.slice(0, at))) : []) as Partial<Element>[]
-  const lack = `has nothing at ${path}`
+  const lack = `showed nothing at ${path}`
   if (step && step.bare !== step.written && evaluate(joined(steps.slice(0, at)) + step.bare).length > 0)
     return { values: [], lack }
   if (step && parents.length > 0 && !/@|text\(/.test(step.bare)) {
@@ -162,7 +162,7 @@ function gapIn(path: string, evaluate: Evaluate): string | undefined {
     // In another parent, an element of the same name may be something else, with other attributes.
     const parents = new Set(having.map(({ parentNode }) => parentNode?.nodeName))
     const odd = lacking.find(({ parentNode }) => !rest.startsWith('@') || parents.has(parentNode?.nodeName))
-    if (odd) return `has no ${rest} in ${sayElement(odd)}: if that is right, add a predicate or \`count\``
+    if (odd) return `showed no ${rest} in ${sayElement(odd)}: if that is right, add a predicate or \`count\``
   }
   return undefined
 }

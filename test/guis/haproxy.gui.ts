@@ -41,7 +41,7 @@ test.each<[object, string]>([
     'no: showed Server Act of Backend: 1, expected >= 2',
   ],
   [{ cell: { table: 'web', row: 'web-1', column: 'Sessions Cur' }, equals: '0' }, 'yes'],
-  [{ cell: { table: 'web', row: 'web-1', column: 'Cur' }, equals: '0' }, 'unknown: has several columns "Cur"'],
+  [{ cell: { table: 'web', row: 'web-1', column: 'Cur' }, equals: '0' }, 'unknown: showed several columns "Cur"'],
   [{ field: 'maxpipes', equals: '0' }, 'yes'],
 ])('%j', async (keys, verdict) => {
   expect(verdictOf(await judged(browser, haproxy.url, keys))).toContain(verdict)

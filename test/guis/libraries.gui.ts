@@ -69,13 +69,13 @@ describe.each(Object.keys(styleSheets) as Library[])('%s', library => {
   test.each<[path: string, keys: object, appliance: Appliance, verdict: string]>([
     ['server', { ...allOnline, count: 12 }, { firstPage: 2 }, 'yes'],
     ['server', allOnline, { count: 7, offline: 1, firstPage: 2 }, 'no: showed Health State of node-1: Offline'],
-    ['server', allOnline, { count: 7, total: 9 }, 'unknown: has a table that has 9 rows, of which 7 were read'],
+    ['server', allOnline, { count: 7, total: 9 }, 'unknown: showed a table that has 9 rows, of which 7 were read'],
     ['nodes', { cell: { column: 'State' }, count: 0 }, { count: 0 }, 'yes'],
     [
       'loading',
       { cell: { column: 'State' }, count: 0, timeout: '20s' },
       {},
-      'unknown: has a table that is still loading',
+      'unknown: showed a table that is still loading',
     ],
     ['user', { field: 'Role', equals: 'Viewer' }, {}, 'yes'],
     ['wizard', { ...allOnline, absent: 'Offline', count: 3 }, { count: 3 }, 'yes'],

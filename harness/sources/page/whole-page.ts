@@ -53,7 +53,7 @@ export async function wholeOutputOf(display: Display, reading: Reading): Promise
     })
   }
   problem ??= tables.filter(matters).map(whyPartial).find(Boolean)
-  const incomplete = view.output.incomplete ?? (problem && `has a table that ${problem}`)
+  const incomplete = view.output.incomplete ?? (problem && `showed a table that ${problem}`)
   const layout = layoutOf(view.structure, unread, turned)
   return { ...view.output, layout, ...(incomplete && { incomplete, lacksRows: true }) }
 }

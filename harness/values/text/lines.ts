@@ -96,7 +96,7 @@ export function endOfRun(lines: Line[], start: number, test: (line: Line, index:
 
 /** A heading without what is drawn around it, as in `*** 1. row ***`, `[server]`, `# Replication` or `Nodes:`. */
 export function undecorated(text: string): string {
-  const drawn = /[-=_~*+|#\s●•\u2500-\u257F]/
+  const drawn = /[-=_~*+|#<>\s●•\u2500-\u257F]/
   let [start, end] = [0, text.length]
   while (start < end && drawn.test(text[start]!)) start++
   while (end > start && drawn.test(text[end - 1]!)) end--

@@ -144,7 +144,7 @@ test.for([
 
 test.for([
   [`cell: { row: ha1, column: Link }, equals: up`, 'interfaces', 'no: showed Link of ha1: down, expected up'],
-  [`cell: { row: ha2, column: Link }, equals: up`, 'interfaces', 'no: has no row ha2, only "eth0", "ha1"'],
+  [`cell: { row: ha2, column: Link }, equals: up`, 'interfaces', 'no: showed no row ha2, only "eth0", "ha1"'],
   [`json: '$.gateways[*].state', equals: online`, 'json', 'no: showed state of n2: offline, expected online'],
   [`json: $.password, equals: x`, 'json', 'no: showed $.password: …, expected x'],
   [`xpath: //node/@online, equals: true`, 'xml', 'no: showed online of node n2: false, expected true'],
@@ -153,7 +153,7 @@ test.for([
   [
     `cell: { row: Leader, column: State }, equals: running`,
     'members',
-    'unknown: has no row Leader, but one like it: if you mean that, write row: { Role: "Leader" }',
+    'unknown: showed no row Leader, but one like it: if you mean that, write row: { Role: "Leader" }',
   ],
 ])('%s names the value and its place', ([keys, name, sentence]) => {
   expect(said(keys, outputs[name])).toBe(sentence)

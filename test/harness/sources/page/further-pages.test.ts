@@ -47,13 +47,13 @@ describe.skipIf(!findBrowser()).concurrent('with a browser', () => {
 
   test('rows that are missing against the stated total prove no absence, also with `only`', async () => {
     expect(verdictOf(await read({ '/': scripted(4) }, { only: 'Event', absent: 'Critical' }))).toBe(
-      'unknown: has a table that has 4 rows, of which 3 were read',
+      'unknown: showed a table that has 4 rows, of which 3 were read',
     )
   })
 
   const erase = `onclick="fetch('/erase')"`
   const unknownPager =
-    'unknown: has a table that has further pages, and a pager that Haywire does not know: add steps that show all rows'
+    'unknown: showed a table that has further pages, and a pager that Haywire does not know: add steps that show all rows'
 
   test.for([
     [`Step 1 of 3 <button ${erase}>Next</button>`, 'yes'],
@@ -65,7 +65,7 @@ describe.skipIf(!findBrowser()).concurrent('with a browser', () => {
     ],
     [
       '<nav>Page 1 of 500 <a rel=next href=/2>›</a></nav>',
-      'unknown: has a table that has more pages than can be read in time, or than 100: filter it, or set `timeout`',
+      'unknown: showed a table that has more pages than can be read in time, or than 100: filter it, or set `timeout`',
     ],
   ])('nothing is clicked in %s', async ([below, verdict]) => {
     const result = await read({ '/': `${table('Info<td>Started')}<div>${below}</div>` }, noCritical)
