@@ -17,7 +17,7 @@ import { sayAt, type Companion } from './companion.ts'
 import { answerByProof, asProof, untilProofSays, usualNoOf, type UsualNo } from './proof.ts'
 import type { StepChange } from './step-change.ts'
 import type { StepReader } from './step-reader.ts'
-import { hasMadeChange, wasMeantToFail } from './undo.ts'
+import { acceptsError, hasMadeChange } from './undo.ts'
 
 interface ActionParts {
   undo: Companion | undefined
@@ -104,7 +104,7 @@ export class Action {
     attempt.needsUndo = hasMadeChange(reader.source, acted)
     if (!undo || attempt.needsUndo) return reader.concluded([acted])
     change.uncertain = true
-    const isDoubtful = acted.answer && !wasMeantToFail(reader.source, acted)
+    const isDoubtful = acted.answer && !acceptsError(reader.source, acted)
     return reader.concluded([isDoubtful ? { ...acted, answer: null, problem: notUndone } : acted])
   }
 

@@ -44,6 +44,12 @@ test.for([
   expect(changesToShow(changes, true)).toMatchObject([{ why: 'uncertain', undo: `on n1: ${logs('deleted')}` }])
 })
 
+test.for([0, 9])('a step that accepts any exit code passes with %i, although its undo does not run', async code => {
+  const { t, ended, remaining } = lab()
+  expect(await ended(t.run({ command: `exit ${code}`, exitCode: 'any' }, { undo: 'true' }))).toMatch(/^pass/)
+  expect(remaining()).toEqual(['uncertain'])
+})
+
 test('if the run is killed during a step, its undo is left to the user', async () => {
   const { t, logs, log, heal, files, path } = lab()
   await t.run(`cp ${files.journal.path} ${path}.journal`, { undo: logs('deleted') })
