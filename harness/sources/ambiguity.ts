@@ -1,7 +1,7 @@
 // Notices that a text match may hold on the wrong value, and offers the exact check. It changes no answer.
 import type { Output } from '../source-result.ts'
 import { hasWords, inOneLine } from '../text/words.ts'
-import { sayValues } from '../values/compare.ts'
+import { sayValues, type Comparing } from '../values/compare.ts'
 import { isExact } from '../values/exact-read.ts'
 import { offersIn, sayKeys, type Offer } from '../values/offers.ts'
 import { secretsIn } from '../values/secrets.ts'
@@ -32,7 +32,7 @@ export function ambiguityIn(
     const hits = judged.filter(has)
     const why = hits.some(({ value }) => isSecret(value))
       ? undefined
-      : whyAmbiguous(words, { hits, judged, all }, { has, isKept })
+      : whyAmbiguous(words, { hits, judged, all }, { has, isKept, isSecret })
     if (!why) continue
     const checks = why.meant.flatMap(offer => {
       const selector = offer.selector({ having: source.only, all: why.isEverywhere && source.only === undefined })
@@ -55,11 +55,15 @@ function spellingsOf({ value: { label, text } }: Offer): string[] {
 function whyAmbiguous(
   words: string,
   { hits, judged, all }: Record<'hits' | 'judged' | 'all', Offer[]>,
-  { has, isKept }: { has(offer: Offer): boolean; isKept(text: string): boolean },
+  { has, isKept, isSecret }: { has(offer: Offer): boolean; isKept(text: string): boolean } & Comparing,
 ): { said: string; meant: Offer[]; isEverywhere?: boolean } | undefined {
   const [hit, second] = hits.filter(({ value }) => !hasWords(value.label, words))
   if (!hit) return undefined
-  const say = (offers: Offer[]): string => sayValues(offers.map(({ value }) => value))
+  const say = (offers: Offer[]): string =>
+    sayValues(
+      offers.map(({ value }) => value),
+      { isSecret },
+    )
   const { label, lines, text } = hit.value
   const lacking = judged.filter(one => !has(one) && one.table === hit.table && one.value.label === label)
   if (second) {

@@ -17,11 +17,13 @@ import { displayed } from '../text/displayed-text.ts'
 type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'exact'>
 
 /** `only` and `ignore` come first, and apply to a page's rows and fields as they do to lines. */
-export function selectionOf(source: Source, { text, layout, markup }: Output, place: Place): Selection {
+export function selectionOf(source: Source, { text, layout, markup }: Output, place: Place, shown?: string): Selection {
   const isKept = lineFilter(source, place)
   const kept = <T extends { lines: string[] }>(all: T[]): T[] => all.filter(({ lines }) => isKept(lines.join(' ')))
+  const keptIn = (all: string): string => all.split('\n').filter(isKept).join('\n')
   const selection = select(withValuesOf(variablesAt(place), source), {
-    text: displayed(text).split('\n').filter(isKept).join('\n'),
+    text: keptIn(displayed(text)),
+    shown: shown && keptIn(shown),
     markup,
     layout: layout && {
       tables: layout.tables.map(table => ({ ...table, rows: kept(table.rows) })),
@@ -36,7 +38,7 @@ export function selectionOf(source: Source, { text, layout, markup }: Output, pl
 export function exactAnswer(source: Source, output: Output, judging: Judging): Judgement | undefined {
   const { failure, complaint, unanswered } = output
   if (failure !== undefined && (complaint === undefined || unanswered)) return undefined
-  const selection = selectionOf(source, output, judging.place)
+  const selection = selectionOf(source, output, judging.place, judging.shown)
   const { values } = selection
   const own = new Set(selection.isLoose ? [] : values.flatMap(({ lines = [] }) => lines.map(line => line.trim())))
   const errors = linesOf(selected(complaint ?? '', { ignore: source.ignore }, judging))

@@ -29,7 +29,11 @@ export function judge(
   const safe = (words: string): string => withoutSecrets(redacted(words))
   const shown = asEvidence(redacted(displayed(`${masked}\n${errors}`)))
   const judging = { ...purpose, place, shown, nodes: target.nodes }
-  const { problem, ...said } = (purpose.isRole ? roleIn : answerIn)(source, output, judging)
+  const { problem, ...said } = (purpose.isRole ? roleIn : answerIn)(
+    source,
+    { ...output, masked: redacted(masked) },
+    judging,
+  )
   const isSecret = secretsIn(output)
   const value = safe(
     said.exact?.values.map(one => (isSecret(one) ? '…' : one.text)).join('\n') ??

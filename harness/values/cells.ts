@@ -31,13 +31,13 @@ export function nameColumnOf({ rows }: Table): number {
   return first === Infinity ? 0 : first
 }
 
-export function selectCells({ cell = {}, attribute }: Selector, all: Table[], text: string): Selection {
+export function selectCells({ cell = {}, attribute }: Selector, all: Table[], shown: string): Selection {
   const tables = cell.table === undefined ? all : named(cell.table, all, ({ titles }) => titles)
-  if (all.length === 0) return doubted(`showed no table, but ${sayText(text)}`)
+  if (all.length === 0) return doubted(`showed no table, but ${sayText(shown)}`)
   if (tables.length === 0)
     return doubted(`showed no table "${cell.table}", only ${sayNames(all.flatMap(({ titles }) => titles))}`)
   const fitting = tables.flatMap(table => fit(cell, table) ?? [])
-  const doubt = whyUnclear(cell, fitting, tables, text)
+  const doubt = whyUnclear(cell, fitting, tables, shown)
   if (doubt !== undefined) return doubted(doubt)
   const chosen = fitting.map(one => ({ ...one, rows: one.table.rows.filter(row => isChosen(row, one)) }))
   const values = chosen.flatMap(one => valuesIn(one, one.rows, attribute, fitting.length > 1))
@@ -88,11 +88,11 @@ function fit(cell: CellSelector, table: Table): Fitting | undefined {
   return { table, column: column === undefined ? undefined : indexOf(column), filters }
 }
 
-function whyUnclear(cell: CellSelector, fitting: Fitting[], tables: Table[], text: string): string | undefined {
+function whyUnclear(cell: CellSelector, fitting: Fitting[], tables: Table[], shown: string): string | undefined {
   const names = columnsOf(cell)
   if (fitting.length === 0) {
     const headings = tables.flatMap(({ columns }) => columns.map(([heading = '']) => heading))
-    const instead = headings.some(Boolean) ? `only with ${sayNames(headings)}` : `but ${sayText(text)}`
+    const instead = headings.some(Boolean) ? `only with ${sayNames(headings)}` : `but ${sayText(shown)}`
     return `showed no table with the column${names.length > 1 ? 's' : ''} ${sayNames(names)}, ${instead}`
   }
   if (fitting.length > 1 && names.length === 0 && cell.row === undefined)
@@ -153,7 +153,9 @@ function unreadableRow(fitting: Fitting): string[] {
         : texts.some(one => row.lines.some(line => line.includes(one))),
     )
   const row = table.rows.find(one => !isChosen(one, fitting) && mayBeChosen(one))
-  return row ? [`showed a row whose cells cannot be told apart: ${sayText(row.lines.join(' '))}`] : []
+  if (!row) return []
+  const shown = row.cells.some(({ isSecret }) => isSecret) ? '…' : row.lines.join(' ')
+  return [`showed a row whose cells cannot be told apart: ${sayText(shown)}`]
 }
 
 /** A row that the user has probably meant: its name is in another column, in other letters, or has an addition. */

@@ -4,11 +4,11 @@ import type { Selector } from './exact-read.ts'
 import type { Field } from './layout.ts'
 import { absent, named, sayNames, sayText, type Selection } from './selection.ts'
 
-export function selectFields({ field = [], attribute }: Selector, fields: Field[], text: string): Selection {
+export function selectFields({ field = [], attribute }: Selector, fields: Field[], shown: string): Selection {
   const [sections, label = ''] = [field.slice(0, -1), field.at(-1)]
   const labelled = named(label, fields, one => [one.label])
   if (labelled.length === 0) {
-    const instead = fields.length > 0 ? `only ${sayNames(fields.map(one => one.label))}` : `but ${sayText(text)}`
+    const instead = fields.length > 0 ? `only ${sayNames(fields.map(one => one.label))}` : `but ${sayText(shown)}`
     return absent(`showed no field "${label}", ${instead}`)
   }
   const found = labelled.filter(({ under }) => isWithin(sections, under))

@@ -26,9 +26,9 @@ export function parseJson(text: string): JSONValue {
   }
 }
 
-export function selectJson(path: string, text: string): Selection {
+export function selectJson(path: string, text: string, shown: string): Selection {
   const root = parseJson(text)
-  if (root === undefined) return doubted(`showed ${sayText(text)}, which is not JSON`)
+  if (root === undefined) return doubted(`showed ${sayText(shown)}, which is not JSON`)
   const { compile, JSONPathNode: Node } = library('json-p3')
   const { segments } = compile(path)
   let nodes = [new Node(root, [], root)]

@@ -34,7 +34,7 @@ export function samplesIn(text: string): Sample[] {
   return text.split('\n').flatMap(line => sampleIn(line) ?? [])
 }
 
-export function selectMetric(selector: string, text: string): Selection {
+export function selectMetric(selector: string, text: string, shown: string): Selection {
   const [wanted = ''] = selector.trim().split(/[\s{]/)
   const lines = text.split('\n').filter(line => line.trimStart().split(/[\s{]/, 1)[0] === wanted)
   const odd = lines.find(line => !sampleIn(line))
@@ -49,7 +49,7 @@ export function selectMetric(selector: string, text: string): Selection {
   if (samples.length === 0 && !text.includes(`# TYPE ${wanted} `)) {
     const names = samplesIn(text).map(sample => sample.name)
     const alike = names.filter(one => one.split('_')[0] === wanted.split('_')[0])
-    const instead = names.length > 0 ? `only ${sayNames(alike.length > 0 ? alike : names)}` : `but ${sayText(text)}`
+    const instead = names.length > 0 ? `only ${sayNames(alike.length > 0 ? alike : names)}` : `but ${sayText(shown)}`
     return doubted(`showed no metric ${wanted}, ${instead}`)
   }
   const others = lack + sayOthers(samples.map(({ sample }) => sample.series))

@@ -171,16 +171,18 @@ function inTable(table: Table, rows: Row[], all: Table[]): Offer[] {
   const nameColumn = nameColumnOf(table)
   const headingOf = (column: number): string => table.columns[column]?.[0] || String(column + 1)
   return rows.flatMap(({ cells, lines }) => {
-    const name = cells[nameColumn]?.text ?? ''
-    const byColumn = (column: number): CellSelector['row'] => ({ [headingOf(column)]: [cells[column]?.text ?? ''] })
+    // A secret must not name its row.
+    const names = cells.map(({ text, isSecret }) => (isSecret ? '' : text))
+    const name = names[nameColumn] ?? ''
+    const byColumn = (column: number): CellSelector['row'] => ({ [headingOf(column)]: [names[column] ?? ''] })
     return cells.flatMap((cell, column) => {
       if (column === nameColumn && cells.length > 1) return []
       const where = { ...placeOfCell(table, column === nameColumn ? '' : name, column), lines }
       const offers = inCell(cell, where, (value, attribute, more) => {
-        const shared = cells.findIndex(({ text }, at) => text === more?.having && at !== column && at !== nameColumn)
+        const shared = names.findIndex((text, at) => text === more?.having && at !== column && at !== nameColumn)
         if (shared >= 0) return { cell: { row: byColumn(shared), column: headingOf(column) }, ...attribute }
         if (more?.all) return { cell: { column: headingOf(column) }, ...attribute }
-        const others = [...cells.keys()].filter(at => at !== column && at !== nameColumn && cells[at]?.text).slice(0, 3)
+        const others = [...cells.keys()].filter(at => at !== column && at !== nameColumn && names[at]).slice(0, 3)
         const selectors = [...(name ? [name] : []), ...others.map(byColumn)].flatMap(row =>
           [{}, ...table.titles.slice(0, 1).map(title => ({ table: title }))].map(title => ({
             cell: { ...title, row, column: headingOf(column) },

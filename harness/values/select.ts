@@ -14,9 +14,10 @@ import { selectXpath } from './xpath.ts'
 /** Without a selector, the values are the matches of `extract`, or else the lines. */
 export function select(read: ExactRead, output: Readable): Selection {
   const text = displayed(output.text)
-  if (!hasSelector(read)) return read.extract === undefined ? linesIn(text) : matchesIn(text, read.extract)
+  const { shown = text } = output
+  if (!hasSelector(read)) return read.extract === undefined ? linesIn(text) : matchesIn(text, read.extract, shown)
   try {
-    const selection = bySelector(read, { ...output, text })
+    const selection = bySelector(read, { ...output, text }, shown)
     const { extract } = read
     return extract === undefined ? selection : { ...selection, values: selection.values.flatMap(partsBy(extract)) }
   } catch (error) {
@@ -61,19 +62,19 @@ export function withValuesOf<Read extends ExactRead>(variables: Record<string, s
   }
 }
 
-function bySelector(read: ExactRead, output: Readable): Selection {
+function bySelector(read: ExactRead, output: Readable, shown: string): Selection {
   const { json, xpath, metric, cell } = read
   const { text } = output
-  if (json !== undefined) return selectJson(json, text)
-  if (xpath !== undefined) return selectXpath(xpath, output)
-  if (metric !== undefined) return selectMetric(metric, text)
+  if (json !== undefined) return selectJson(json, text, shown)
+  if (xpath !== undefined) return selectXpath(xpath, output, shown)
+  if (metric !== undefined) return selectMetric(metric, text, shown)
   if (read.attribute !== undefined && !output.layout)
-    return doubted(`showed text, which has no ${read.attribute}: ${sayText(text)}`)
-  if (!cell) return selectFields(read, (output.layout ?? textLayout(text)).fields, text)
+    return doubted(`showed text, which has no ${read.attribute}: ${sayText(shown)}`)
+  if (!cell) return selectFields(read, (output.layout ?? textLayout(text)).fields, shown)
   const headings = headingsOf(cell)
   const tables =
     output.layout?.tables ?? (headings.length > 0 ? textLayout(text, headings).tables : tablesByNumber(text))
-  return selectCells(read, tables, text)
+  return selectCells(read, tables, shown)
 }
 
 function linesIn(text: string): Selection {
@@ -82,9 +83,9 @@ function linesIn(text: string): Selection {
   return { values, lack: 'showed nothing', isLoose: true }
 }
 
-function matchesIn(text: string, extract: string): Selection {
+function matchesIn(text: string, extract: string, shown: string): Selection {
   const values = partsBy(extract)({ place: '', label: '', text }).filter(({ doubt }) => doubt === undefined)
-  const lack = `showed nothing that \`extract\` matches, but ${sayText(text)}`
+  const lack = `showed nothing that \`extract\` matches, but ${sayText(shown)}`
   return { values, lack, isLoose: values.length === 0 }
 }
 

@@ -5,6 +5,8 @@ import type { Layout } from './layout.ts'
 /** An output, as far as selectors read it. */
 export interface Readable {
   text: string
+  /** what a message may quote of it: a secret that has been cut short can no longer be masked */
+  shown?: string | undefined
   layout?: Layout | undefined
   markup?: string | undefined
 }

@@ -29,9 +29,9 @@ export function xpathMistake(path: string): string | undefined {
   }
 }
 
-export function selectXpath(path: string, { text, markup }: Readable): Selection {
+export function selectXpath(path: string, { text, markup }: Readable, shown: string): Selection {
   const document = markup === undefined ? parseXml(text) : parseHtml(markup)
-  if (!document) return doubted(`showed ${sayText(text)}, which is not XML`)
+  if (!document) return doubted(`showed ${sayText(shown)}, which is not XML`)
   const prefixes = new Map(
     Array.from(text.matchAll(/\sxmlns:([\w.-]+)=["']([^"'<]*)/g), ([, name, uri]) => [name, uri]),
   )

@@ -26,6 +26,19 @@ test('a secret is not listed', () => {
   expect(JSON.stringify([listed(outputs.json), listed('User: admin\nPassword: tulip801')])).not.toContain('tulip801')
 })
 
+test('a secret on a page does not name its row', () => {
+  const rowOf = (secret, host, state) => ({
+    cells: [{ text: secret, isSecret: true }, { text: host }, { text: state }],
+    lines: [`${secret} | ${host} | ${state}`],
+  })
+  const rows = [rowOf('tulip801', 'nms-1', 'up'), rowOf('tulip802', 'nms-2', 'down')]
+  const layout = { tables: [{ titles: [], columns: [['Community'], ['Host'], ['State']], rows }], fields: [] }
+  const output = { text: rows.flatMap(({ lines }) => lines).join('\n'), layout }
+  const note = ambiguityIn(checkOf('expect: up'), output, place, same => same)
+  expect(note).toContain('cell: { row: { Host: nms-1 }, column: State }')
+  expect(JSON.stringify([note, listingOf({ page: '/' }, { output }, place)])).not.toContain('tulip')
+})
+
 test('`expect` narrows a long list', () => {
   const text = Array.from({ length: 300 }, (_, index) => `up{n="${index}"} 1`).join('\n') + '\nlag{n="a"} 3'
   expect(listed(text).furtherValues).toBe(101)

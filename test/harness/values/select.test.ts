@@ -160,6 +160,25 @@ test.for([
 })
 
 test.for([
+  `json: $.id, equals: a`,
+  `json: $.ok, equals: a, ignore: '^}'`,
+  `xpath: //ok, equals: a`,
+  `metric: up, equals: 1`,
+  `cell: { column: Role }, equals: a`,
+  `extract: 'Role: (.*)', equals: a`,
+  `equals: a`,
+])('%s quotes no part of a long secret', keys => {
+  const token = 'tulip801'.repeat(30)
+  const { answer, problem } = judged(keys, `{"id":"${token}"\n}`, { secrets: [token] })
+  expect([answer === true, problem]).toEqual([false, expect.not.stringContaining('tulip801')])
+})
+
+test('what a page has masked is not quoted', () => {
+  const page = { text: 'SNMP\ntulip801', masked: 'SNMP\n…', layout: { tables: [], fields: [] } }
+  expect(said(`field: Role, equals: a`, page)).toBe('unknown: has no field "Role", but "SNMP …"')
+})
+
+test.for([
   [`field: [Peer, State], equals: Active`, no],
   [`field: [Local, State], equals: Active`, unknown],
   [`field: [Local, State], oneOf: [Active, Active (degraded)]`, yes],
