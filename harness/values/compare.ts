@@ -72,7 +72,7 @@ export function sayValues(values: Value[], { isSecret }: Comparing = {}): string
 }
 
 /** What each value must be: `up`, `one of up, idle`. */
-export function sayWanted({ equals, oneOf, noneOf, number = [] }: Comparisons): string {
+function sayWanted({ equals, oneOf, noneOf, number = [] }: Comparisons): string {
   const all = (texts: string[]): string => texts.map(text => text || '(empty)').join(', ')
   return [
     ...(equals === undefined ? [] : [all([equals])]),
@@ -101,7 +101,7 @@ function isSame(found: string, wanted: string, { isNumber }: Value): boolean {
 function whyNotExcluded({ text, compound, classes }: Value, noneOf: string[]): { unclear: string } | undefined {
   if (compound) return { unclear: 'that is more than one value: select the values in it' }
   const advice = 'name the good values with `equals` or `oneOf`'
-  if (text === '') return { unclear: `an empty value may stand for anything: ${advice}` }
+  if (text === '' || text === 'null') return { unclear: `an empty value may stand for anything: ${advice}` }
   const part = classes ? undefined : noneOf.find(one => contains(text, one))
   return part === undefined ? undefined : { unclear: `that contains "${part}": ${advice}` }
 }

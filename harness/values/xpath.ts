@@ -47,6 +47,7 @@ export function selectXpath(path: string, { text, markup }: Readable, shown: str
   const inner = /^\s*[\w-]+\((.*)\)\s*(?:[!<>=]+\s*\d+\s*)?$/s.exec(path)?.[1] ?? path
   if (inner !== path && xpathMistake(inner) === undefined && evaluate(inner).length > 0) return { values }
   const nothing = findNothing(inner)
+  if (nothing.isLoose) return absent(`has no list at ${inner}`)
   return nothing.doubt !== undefined || first === '' ? nothing : { values }
 }
 
@@ -134,13 +135,12 @@ function nothingAt(path: string, evaluate: Evaluate, { documentElement: root }: 
   const lack = `showed nothing at ${path}`
   if (step && step.bare !== step.written && evaluate(joined(steps.slice(0, at)) + step.bare).length > 0)
     return { values: [], lack }
-  if (step && parents.length > 0 && !/@|text\(/.test(step.bare)) {
+  if (step && parents.length > 0 && !isLeaf(step.bare)) {
     const takesAll = steps.slice(at).every(({ bare, written }) => bare === written)
-    return {
-      values: [],
-      lack,
-      isEmptyList: takesAll && parents.every(one => one.textContent?.trim() === '' && !one.firstElementChild),
-    }
+    const isEmpty = parents.every(one => one.textContent?.trim() === '' && !one.firstElementChild)
+    // An error message has the root of `/response/alarms/alarm` too, but not its list.
+    const lacksList = !isEmpty && steps.slice(at + 1).some(({ bare }) => !isLeaf(bare))
+    return { values: [], lack, isEmptyList: takesAll && isEmpty, isLoose: lacksList }
   }
   const near = parents[0] ?? root
   const names = [
@@ -148,6 +148,10 @@ function nothingAt(path: string, evaluate: Evaluate, { documentElement: root }: 
     ...(near?.children ?? []).map(one => one.nodeName),
   ]
   return absent(`${lack}, and <${near?.nodeName}> has ${sayNames(names)}`)
+}
+
+function isLeaf(step: string): boolean {
+  return /@|text\(/.test(step)
 }
 
 /** An element that lacks the rest of the path, as a stopped resource lacks its node, must not go unnoticed. */
