@@ -2,7 +2,7 @@
 import { hasVersion } from '../access/http/meta-versions.ts'
 import { listed } from '../checks/analysis/format.ts'
 import { message, nested } from '../message.ts'
-import type { Purpose } from '../source-result.ts'
+import type { Purpose, SourceResult } from '../source-result.ts'
 import type { TargetNode } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { withoutMetricComments } from '../text/metric-comments.ts'
@@ -16,6 +16,8 @@ import { nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
 import { isExact } from '../values/exact-read.ts'
 import { sayExpected } from '../values/expectation.ts'
 import { withValuesOf } from '../values/select.ts'
+
+export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductError' | 'exact'>
 
 export interface Judging extends Purpose {
   place: Place

@@ -1,20 +1,18 @@
 // Judges a source that selects values and compares them whole. A message counts only if the values cannot.
 import { linesOf } from '../access/console/errors.ts'
-import type { Output, SourceResult } from '../source-result.ts'
+import type { Output } from '../source-result.ts'
 import { compare, contains, holdsFor, sayValues, type Compared, type Comparing } from '../values/compare.ts'
 import { hasComparison, hasSelector } from '../values/exact-read.ts'
 import { secretsIn } from '../values/secrets.ts'
 import { select, withValuesOf } from '../values/select.ts'
 import type { Selection, Value } from '../values/selection.ts'
-import { selected, type Judging } from './conditions.ts'
+import { selected, type Judgement, type Judging } from './conditions.ts'
 import { cutNumberIn } from './cut-numbers.ts'
 import type { Source } from './keys.ts'
 import { isUndecodable, undecodable, whyNoAnswer } from './non-answers.ts'
 import { lineFilter, variablesAt, type Place } from './placeholders.ts'
 import { quoted, withFullNames } from './text.ts'
 import { displayed } from '../text/displayed-text.ts'
-
-type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'exact'>
 
 /** `only` and `ignore` come first, and apply to a page's rows and fields as they do to lines. */
 export function selectionOf(source: Source, { text, layout, markup }: Output, place: Place, shown?: string): Selection {

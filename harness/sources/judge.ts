@@ -4,7 +4,15 @@ import type { Purpose, SourceOptions, SourceResult } from '../source-result.ts'
 import type { Target } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
-import { absentTextIn, problemIn, selected, type Judging, missingTextIn, valuesIn } from './conditions.ts'
+import {
+  absentTextIn,
+  problemIn,
+  selected,
+  type Judgement,
+  type Judging,
+  missingTextIn,
+  valuesIn,
+} from './conditions.ts'
 import { whyEmptyProof } from './empty-proof.ts'
 import type { NamedCheck, Source } from './keys.ts'
 import { expectsError, isUndecodable, undecodable, whyNoAnswer, dependsOn } from './non-answers.ts'
@@ -14,8 +22,6 @@ import { alternatives, spacedPattern } from '../text/words.ts'
 import { isExact } from '../values/exact-read.ts'
 import { secretsIn } from '../values/secrets.ts'
 import { exactAnswer } from './exact.ts'
-
-export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductError' | 'exact'>
 
 /** Judges the output as it is, and masks only what is shown. */
 export function judge(
@@ -29,11 +35,8 @@ export function judge(
   const safe = (words: string): string => withoutSecrets(redacted(words))
   const shown = asEvidence(redacted(displayed(`${masked}\n${errors}`)))
   const judging = { ...purpose, place, shown, nodes: target.nodes }
-  const { problem, ...said } = (purpose.isRole ? roleIn : answerIn)(
-    source,
-    { ...output, masked: redacted(masked) },
-    judging,
-  )
+  const read = { ...output, masked: redacted(masked) }
+  const { problem, ...said } = (purpose.isRole ? roleIn : answerIn)(source, read, judging)
   const isSecret = secretsIn(output)
   const value = safe(
     said.exact?.values.map(one => (isSecret(one) ? '…' : one.text)).join('\n') ??

@@ -1,6 +1,7 @@
 // Selects the cells of a table by their row and column.
-import { hasWords, inOneLine } from '../text/words.ts'
+import { inOneLine } from '../text/words.ts'
 import { valuesOfCell } from './attributes.ts'
+import { contains } from './compare.ts'
 import type { CellSelector, Selector } from './exact-read.ts'
 import type { Cell, Row, Table } from './layout.ts'
 import { doubted, named, sayNames, sayOthers, sayText, shortened, type Selection, type Value } from './selection.ts'
@@ -160,8 +161,7 @@ function unreadableRow(fitting: Fitting): string[] {
 
 /** A row that the user has probably meant: its name is in another column, in other letters, or has an addition. */
 function nearMiss({ row: wanted }: CellSelector, { table, filters }: Fitting): string[] {
-  const isNear = (text: string, texts: string[]): boolean =>
-    texts.some(one => text.toLowerCase().includes(one.toLowerCase()) && hasWords(text.toLowerCase(), one.toLowerCase()))
+  const isNear = (text: string, texts: string[]): boolean => texts.some(one => contains(text, one))
   for (const row of filters.length > 0 ? table.rows : []) {
     const near = filters.map(({ column, texts }) =>
       isNear(textAt(row, column), texts) || typeof wanted !== 'string'

@@ -9,7 +9,7 @@ import { takenIn } from '../../../checks/analysis/samples.ts'
 import { fromTo } from '../../../checks/analysis/format.ts'
 import type { TimeWindow } from '../../../checks/analysis/windows.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
-import { costCaveats, remoteCaveats } from '../sampler/caveats.ts'
+import { ambiguityCaveats, costCaveats, remoteCaveats } from '../sampler/caveats.ts'
 import { calibrationsIn } from '../sampler/pace.ts'
 import { records } from '../writes.ts'
 import { endpoints } from './endpoints.ts'
@@ -27,7 +27,10 @@ export const commandsCanFail: ReactiveCheck = {
   judge: view =>
     conclude({ broken: [], missing: problemsIn(view), seen: () => finding('no command succeeded where it must fail') }),
   measure: view => ({
-    caveats: [...costCaveats(calibrationsIn(view)), ...remoteCaveats(calibrationsIn(view)), ...healthCaveats(view)],
+    caveats: [
+      ...[costCaveats, ambiguityCaveats, remoteCaveats].flatMap(caveatsOf => caveatsOf(calibrationsIn(view))),
+      ...healthCaveats(view),
+    ],
   }),
 }
 

@@ -8,7 +8,7 @@ import type { Calibrated } from '../../contract/system.ts'
 import { measuredEndpoints } from '../command-endpoints.ts'
 import { features } from '../features.ts'
 import type { GenericTarget } from '../target.ts'
-import { costCaveats, remoteCaveats } from './caveats.ts'
+import { ambiguityCaveats, costCaveats, remoteCaveats } from './caveats.ts'
 import { statusCommandsOn, type RepeatedCommand } from './commands.ts'
 import { notInstalled } from './installed.ts'
 import { measureCommand, type Measurement } from './measure.ts'
@@ -51,6 +51,7 @@ export function calibrationTrials(target: GenericTarget): CommandInspection<Gene
       .map(sayCost)
     return [
       ...costs,
+      ...ambiguityCaveats(byNode),
       ...remoteCaveats(byNode),
       ...costCaveats(byNode).map(caveat => `warning: ${caveat}. Use a lighter command`),
     ].join('\n')

@@ -21,14 +21,15 @@ export function costCaveats(byNode: Calibration[][]): string[] {
   ]
 }
 
-/** About the sources that the test host asks in place of the sampler, and about the endpoints' text matches. */
+export function ambiguityCaveats(byNode: Calibration[][]): string[] {
+  const byKey = new Map(byNode.flat().flatMap(({ key, ambiguity }) => (ambiguity ? [[key, ambiguity]] : [])))
+  return Array.from(byKey, ([key, ambiguity]) => `${key}: ${ambiguity}`)
+}
+
 export function remoteCaveats(byNode: Calibration[][]): string[] {
   const everyMs = rolePeriodMs(byNode.flat().filter(({ fromHost }) => fromHost))
-  const byKey = new Map(byNode.flat().flatMap(({ key, ambiguity }) => (ambiguity ? [[key, ambiguity]] : [])))
-  const ambiguities = Array.from(byKey, ([key, ambiguity]) => `${key}: ${ambiguity}`)
-  if (everyMs === 0) return ambiguities
+  if (everyMs === 0) return []
   return [
-    ...ambiguities,
     `less evidence: roles are asked from the test host, about every ${Math.ceil(everyMs / 1000)} s, ` +
       'so a shorter split brain can be missed, and the role of an unreachable node is unknown',
   ]

@@ -74,13 +74,13 @@ export function stepChangeKind(recovery: Recovery): FaultKind<StepChange> {
   }
 }
 
-interface Attempt {
+interface Undone {
   proof: Proof
   hasRun: boolean
 }
 
-async function undo(written: StepChange, context: FaultContext, recovery: Recovery): Promise<Attempt> {
-  const attempt = (change: StepChange, isHealthy: boolean): Promise<Attempt> =>
+async function undo(written: StepChange, context: FaultContext, recovery: Recovery): Promise<Undone> {
+  const attempt = (change: StepChange, isHealthy: boolean): Promise<Undone> =>
     change.proof ? provenAttempt(change, change.proof, context, isHealthy) : unprovenAttempt(change, context)
   if (written.on === 'primary' || written.proof?.on === 'primary') {
     const { primary } = (await recovery(context)) ?? {}
@@ -96,7 +96,7 @@ async function undo(written: StepChange, context: FaultContext, recovery: Recove
   return { ...second, hasRun: first.hasRun || second.hasRun }
 }
 
-async function unprovenAttempt(change: StepChange, context: FaultContext): Promise<Attempt> {
+async function unprovenAttempt(change: StepChange, context: FaultContext): Promise<Undone> {
   const { result, hasRun, say } = await ask('undo', change, context)
   const { expect } = change.undo
   const success = expect ? `showed "${expect.join('", "')}"` : 'succeeded'
@@ -112,7 +112,7 @@ async function provenAttempt(
   { source, lagMs, usual }: ChangeProof,
   context: FaultContext,
   isHealthy: boolean,
-): Promise<Attempt> {
+): Promise<Undone> {
   const read = async (): Promise<SourceResult & { said: string }> => {
     const { result, say } = await ask('prove', change, context)
     const judged = asProof(result, source, usual)
