@@ -47,7 +47,7 @@ export function selectXpath(path: string, { text, markup }: Readable, shown: str
   const inner = /^\s*[\w-]+\((.*)\)\s*(?:[!<>=]+\s*\d+\s*)?$/s.exec(path)?.[1] ?? path
   if (inner !== path && xpathMistake(inner) === undefined && evaluate(inner).length > 0) return { values }
   const nothing = findNothing(inner)
-  if (nothing.isLoose) return absent(`has no list at ${inner}`)
+  if (nothing.isLoose) return absent(`showed no list at ${inner}`)
   return nothing.doubt !== undefined || first === '' ? nothing : { values }
 }
 

@@ -210,7 +210,12 @@ class Walk {
 }
 
 function namesOfRows({ rows, rowElements }: ReadTable): Map<Shown, string | undefined> {
-  return new Map(rowElements.map((row, index) => [row, rows[index]?.cells.find(({ text }) => text !== '')?.text]))
+  return new Map(
+    rowElements.map((row, index) => [
+      row,
+      rows[index]?.cells.find(({ text, isSecret }) => text !== '' && !isSecret)?.text,
+    ]),
+  )
 }
 
 /** Whether the page marks it as loading. */

@@ -4,7 +4,7 @@ import { barredCells, hasBar } from './bordered.ts'
 import { endOfRun, isText, tidy, type Line } from './lines.ts'
 import { columnOf, isFooter, isTooSparse, sparseTable, unevenRow, withoutFooter, type Found } from './rows.ts'
 
-export type Splitter = (line: Line) => string[]
+type Splitter = (line: Line) => string[]
 
 const atTabs: Splitter = line => line.text.split('\t').map(tidy)
 

@@ -3,6 +3,8 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { listingOf } from '../../../app/cli/try/values.ts'
 import { ambiguityIn } from '../../../harness/sources/ambiguity.ts'
+import { addTo } from '../../../harness/values/html/shown.ts'
+import { structureOf } from '../../../harness/values/html/structure.ts'
 import { checkOf, judged, place } from './judged.ts'
 import * as outputs from './outputs.ts'
 
@@ -37,6 +39,17 @@ test('a secret on a page does not name its row', () => {
   const note = ambiguityIn(checkOf('expect: up'), output, place, same => same)
   expect(note).toContain('cell: { row: { Host: nms-1 }, column: State }')
   expect(JSON.stringify([note, listingOf({ page: '/' }, { output }, place)])).not.toContain('tulip')
+})
+
+test('nor does it name the section of a field in its row', () => {
+  const add = (parent, role, own = {}) => addTo(parent, { role, attributes: {}, isBlock: role !== 'text', ...own })
+  const root = { role: 'body', children: [], attributes: {} }
+  const table = add(root, 'table')
+  const [head, row] = [add(table, 'row'), add(table, 'row')]
+  for (const text of ['Community', 'Host', 'Details']) add(add(head, 'columnheader'), 'text', { text })
+  for (const text of ['tulip801', 'nms-1', 'Port: 161'])
+    add(add(row, 'cell'), 'text', { text, isSecret: text === 'tulip801' })
+  expect(structureOf(root).tables[0].fields.map(({ under }) => under)).toEqual([['nms-1']])
 })
 
 test('`expect` narrows a long list', () => {

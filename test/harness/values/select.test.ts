@@ -181,7 +181,7 @@ test.for([
 
 test('what a page has masked is not quoted', () => {
   const page = { text: 'SNMP\ntulip801', masked: 'SNMP\n…', layout: { tables: [], fields: [] } }
-  expect(said(`field: Role, equals: a`, page)).toBe('unknown: has no field "Role", but "SNMP …"')
+  expect(said(`field: Role, equals: a`, page)).toBe('unknown: showed no field "Role", but "SNMP …"')
 })
 
 test.for([

@@ -15,7 +15,7 @@ const hues: [string, number][] = [
 const largestDot = 32
 
 /** Undefined for black, white, and the tints of stripes and borders. */
-export function colourName([red, green, blue]: Paint): string | undefined {
+function colourName([red, green, blue]: Paint): string | undefined {
   const [most, least] = [Math.max(red, green, blue), Math.min(red, green, blue)]
   const chroma = most - least
   const isTint = isPale([red, green, blue]) && chroma >= 10 && chroma >= 0.4 * (510 - most - least)
