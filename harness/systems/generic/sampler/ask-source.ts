@@ -69,12 +69,12 @@ export async function askSource(access: Access, node: string, source: Source, as
   return { code, stdout: '', stderr: '', problem: redacted(problem ?? '') }
 }
 
-/** Conditions also decide whether a pipeline fails with any of its parts, and what is read of a page or a response. */
+/** Conditions also decide whether a pipeline fails with any of its parts, and what is read of a response or a page. */
 function readingIdOf(source: Source): string {
   const how = Object.entries(source).filter(([key]) => !conditionKeys.includes(key))
-  const { url, page, cell, field, xpath } = source
-  const parts = (url ?? page) && [url && wantsMarkup(source), !cell, !field, !xpath]
-  return JSON.stringify([how, withStrictScript(source, {}).command, parts])
+  const { url, page, cell, field, xpath, absent, only, ignore } = source
+  const tables = page && [cell, !field, !xpath, isExact(source), absent && [only, ignore]]
+  return JSON.stringify([how, withStrictScript(source, {}).command, url && wantsMarkup(source), tables])
 }
 
 const judges: Record<Asking['about'], typeof answerIn> = {
