@@ -64,5 +64,5 @@ test('a transient queue that steps add is found on the second page', async () =>
     { waitFor: 'All queues (106)' },
   ]
   expect(await visit('queues', { steps }, true)).toBe('yes')
-  expect(await visit('queues', allDurable)).toBe('no: showed Overview Features of scratch: (empty), expected D')
+  expect(await visit('queues', allDurable)).toBe('no: showed Overview Features of scratch: Args, expected D')
 })
