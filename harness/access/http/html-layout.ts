@@ -83,6 +83,9 @@ function treeOf(html: string): Shown | undefined {
       const outer = outerOf(name, last) ?? last
       const own: Open = { depth: outer.depth + 1, row: outer.row, group: outer.group, table: outer.table }
       open.push(own)
+      if (name === 'table') own.table = own
+      if (name === 'tr') own.row = own
+      if (['table', 'thead', 'tbody', 'tfoot'].includes(name)) Object.assign(own, { group: own, row: undefined })
       isTooDeep ||= own.depth > mostDepth
       if (isTooDeep) return parser.pause()
       if (name === 'option') list?.options.push({ text: '', attributes })
@@ -91,9 +94,6 @@ function treeOf(html: string): Shown | undefined {
       const node = (own.node = addTo(outer.node, elementOf(name, attributes, outer.node)))
       if (node.text !== undefined) node.lines = linesHere()
       if (name === 'select') list = { node, attributes, options: [] }
-      if (name === 'table') own.table = own
-      if (name === 'tr') own.row = own
-      if (['table', 'thead', 'tbody', 'tfoot'].includes(name)) Object.assign(own, { group: own, row: undefined })
     },
     ontext(text) {
       const { node } = open.at(-1) ?? {}

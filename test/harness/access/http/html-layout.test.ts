@@ -106,6 +106,11 @@ test.for<[string, string, string[]]>([
     `<table>${head}<tr><td colspan=2><p class="pf-v6-c-empty-state pf-m-danger">x</table>`,
     [': Name | State (shows a message instead of rows)', 'x | x (spans several columns)'],
   ],
+  [
+    'hidden rows and tables',
+    `<table>${head}<tr hidden><td>b<td>down<tr><td>a<td>up<div hidden>${nodes}</div></table>`,
+    [': Name | State', 'a | up'],
+  ],
   ['a table that loads', `<div aria-busy=true><table>${head}</table></div>`, [': Name | State (is still loading)']],
   [
     'an expanded row',
