@@ -181,7 +181,13 @@ export function isOperable({ controls: { previous, next, list, numbered } }: Pag
 
 /** False if the page has replaced the control, and nothing was done. */
 async function operate(control: Part | undefined, option: string | undefined, limits: Limits): Promise<boolean> {
+  const { id } = control?.marks?.attributes ?? {}
   try {
+    // RabbitMQ draws its list again every 5 s, which a busy host needs for one look.
+    if (control && id && option !== undefined) {
+      await control.frame.locator(`select[id=${JSON.stringify(id)}]`).selectOption({ label: option }, limits)
+      return true
+    }
     await using element = control ? await elementOf(control) : null
     await (option === undefined ? element?.click(limits) : element?.selectOption({ label: option }, limits))
     return element !== null

@@ -57,7 +57,7 @@ export function pagerAt(element: Shown): Pager | undefined {
   // A field may also hold the size of a page.
   const field = previous && next && all.find(node => node.role === 'field' && node.attributes.role !== 'combobox')
   const typed = previous && isOff(previous, element) ? field && 1 : Number(field?.text) || undefined
-  const page = stated.page ?? currentAmong(numbers, element) ?? typed
+  const page = stated.page ?? currentAmong(numbers, element) ?? (stated.total ? undefined : typed)
   const isLibrary = all.some(node => hasClass(node, ofLibrary))
   const isInWizard = !isLibrary && around(element).some(node => hasClass(node, wizard))
   const isCounted = page !== undefined || stated.total !== undefined

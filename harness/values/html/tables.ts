@@ -25,18 +25,19 @@ export function tableOf({ element, titles, head, body, doubt }: TablePart): Read
   const data = isPlaceholder ? [] : body.filter(row => !isExpansion(row))
   const all = Array.from({ length: width }, (_, column) => column)
   const kept = all.filter(column => head.length === 0 || !onlyOperates(column, head, data))
+  const isLoading = notes.some(row => isSpinner(row) && !isExpansion(row)) || data.some(row => marks(row, /skeleton/))
   const rowCount = numberIn(element, 'aria-rowcount')
   return {
     titles,
     columns: kept.map(column => namesOf(column, head)),
     rows: data.map(row => rowOf(row, kept)),
     rowElements: data.map(row => row.element),
-    isLoading: notes.some(row => isSpinner(row) && !isExpansion(row)) || data.some(row => marks(row, /skeleton/)),
+    isLoading,
     // Some grids count their headings, and some do not.
     total: rowCount && rowCount - head.length - (body.length - data.length),
     ...(doubt && { doubt }),
     ...(width > mostColumns && { doubt: `has more than ${mostColumns} columns` }),
-    ...(data.length > 0 && data.every(isWide) && { doubt: 'shows a message instead of rows' }),
+    ...(!isLoading && data.length > 0 && data.every(isWide) && { doubt: 'shows a message instead of rows' }),
   }
 }
 
