@@ -2,8 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import { expectationOf } from '../../../harness/sources/conditions.ts'
 import { checkOf, judged, said } from './judged.ts'
-import * as outputs from './outputs.ts'
+import * as byName from './outputs.ts'
 
+const outputs = { ...byName }
 const [yes, no, unknown] = [true, false, null]
 
 const answers = {
