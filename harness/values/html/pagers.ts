@@ -57,7 +57,7 @@ export function pagerAt(element: Shown): Pager | undefined {
   // A field may also hold the size of a page.
   const field = previous && next && all.find(node => node.role === 'field' && node.attributes.role !== 'combobox')
   const typed = previous && isOff(previous, element) ? field && 1 : Number(field?.text) || undefined
-  const page = stated.page ?? currentAmong(numbers, element) ?? (stated.total ? undefined : typed)
+  const page = stated.page ?? currentAmong(numbers, element, typed)
   const isLibrary = all.some(node => hasClass(node, ofLibrary))
   const isInWizard = !isLibrary && around(element).some(node => hasClass(node, wizard))
   const isCounted = page !== undefined || stated.total !== undefined
@@ -133,13 +133,13 @@ function isRelated({ role, attributes }: Shown): boolean {
   return role === 'link' && /\b(?:next|prev)\b/.test(attributes.rel ?? '')
 }
 
-function currentAmong(numbers: Shown[], pager: Shown): number | undefined {
+function currentAmong(numbers: Shown[], pager: Shown, typed: number | undefined): number | undefined {
   const isCurrent = (node: Shown): boolean =>
     /page|true/.test(node.attributes['aria-current'] ?? '') || hasClass(node, /(?:^|-)(?:active|current)$/)
   const current = numbers.find(node => upTo(pager, node).some(isCurrent))
   const plain = numbers.filter(node => !upTo(pager, node).some(isButton))
   const isOnlyPlain = plain.length === 1 && numbers.length > 1
-  return Number(current?.text ?? (isOnlyPlain ? plain[0]?.text : undefined)) || undefined
+  return Number(current?.text ?? typed ?? (isOnlyPlain ? plain[0]?.text : undefined)) || undefined
 }
 
 /** By the usual names in markup, or else by its English label or its arrow. */
