@@ -17,6 +17,7 @@ import { readOnNode, readOnThisHost, type ReadLimits, withStrictScript } from '.
 import { readVerbatim } from './read-console.ts'
 import { readUrl } from './read-url.ts'
 import type { Purpose } from '../source-result.ts'
+import { maskedByStructure } from '../values/masked.ts'
 
 interface Reading extends ReadLimits, Purpose {
   /** its name in messages, such as its place in the target file */
@@ -33,7 +34,8 @@ export async function read(source: Source, place: Place, reading: Reading): Prom
     reading.signal,
   ).catch(unlessNotSent)
   if (output.text.length > mostCharacters) return { text: '', failure: tooMuch, unanswered: true }
-  return withComplaintJudged(output, source, place)
+  const masked = output.masked ?? maskedByStructure(output.text)
+  return withComplaintJudged({ ...output, ...(masked !== undefined && { masked }) }, source, place)
 }
 
 /** Pages share one browser, and are read in turn. If all loaded at once on a small host, each would time out. */

@@ -56,9 +56,11 @@ export function holdsFor(value: Value, wanted: Comparisons, { respelt }: Compari
   return rules.find(one => one !== true) ?? (isOnlyExcluded ? whyNotExcluded(value, noneOf) : undefined) ?? true
 }
 
-/** Whether the text has these words among others, in any letter case. */
+/** Whether the text has these words among others, in any letter case, or as a part of a name such as `SYNC_FAILED`. */
 export function contains(text: string, words: string): boolean {
-  const [whole, part] = [text.toLowerCase(), words.toLowerCase()]
+  const [whole = '', part = ''] = [text, words].map(one =>
+    one.toLowerCase().replaceAll(/[_-](?=\p{L})|(?<=\p{L})_/gu, ' '),
+  )
   return part !== '' && whole.includes(part) && hasWords(whole, part)
 }
 

@@ -133,13 +133,17 @@ function nothingAt(path: string, evaluate: Evaluate, { documentElement: root }: 
   const step = steps[at]
   const parents = (at > 0 ? evaluate(joined(steps.slice(0, at))) : []) as Partial<Element>[]
   const lack = `showed nothing at ${path}`
-  if (step && step.bare !== step.written && evaluate(joined(steps.slice(0, at)) + step.bare).length > 0)
-    return { values: [], lack }
+  const items = joined(steps.slice(0, at)) + step?.bare
+  const isFiltered = step !== undefined && step.bare !== step.written
+  if (isFiltered && evaluate(items).length > 0) {
+    const unknown = comparedIn(step.written).find(name => evaluate(`${items}/${name}`).length === 0)
+    return unknown === undefined ? { values: [], lack } : absent(`${lack}, and no ${items} has ${unknown}`)
+  }
   if (step && parents.length > 0 && !isLeaf(step.bare)) {
     const takesAll = steps.slice(at).every(({ bare, written }) => bare === written)
     const isEmpty = parents.every(one => one.textContent?.trim() === '' && !one.firstElementChild)
     // An error message has the root of `/response/alarms/alarm` too, but not its list.
-    const lacksList = !isEmpty && steps.slice(at + 1).some(({ bare }) => !isLeaf(bare))
+    const lacksList = !isEmpty && (isFiltered || steps.slice(at + 1).some(({ bare }) => !isLeaf(bare)))
     return { values: [], lack, isEmptyList: takesAll && isEmpty, isLoose: lacksList }
   }
   const near = parents[0] ?? root
@@ -148,6 +152,16 @@ function nothingAt(path: string, evaluate: Evaluate, { documentElement: root }: 
     ...(near?.children ?? []).map(one => one.nodeName),
   ]
   return absent(`${lack}, and <${near?.nodeName}> has ${sayNames(names)}`)
+}
+
+/** The attributes and children that its predicates compare. A text without quotes is taken for a child too. */
+function comparedIn(step: string): string[] {
+  const name = String.raw`@?\p{L}[\p{L}\d_:.-]*(?![\p{L}\d_:.(/-])`
+  const operands = new RegExp(String.raw`(?<![\p{L}\d_:./@-])(${name})(?=\s*(?:!?=|[<>,]))|[=<>]\s*(${name})`, 'gu')
+  return Array.from(
+    step.replaceAll(/"[^"]*"|'[^']*'/g, '""').matchAll(operands),
+    ([, left, right]) => left ?? right ?? '',
+  )
 }
 
 function isLeaf(step: string): boolean {

@@ -9,7 +9,9 @@ import { mistakeIf, oneOrMore, pattern, type Mistake } from './fields.ts'
 
 /** A file's `1.10` stays as it is typed. A scenario may write a number or a boolean. */
 const value = z
-  .union([z.string(), z.number(), z.boolean()], { error: "must be one value; write 'null', '' or '[]' in quotes" })
+  .union([z.string().meta({ textKind: 'pattern' }), z.number(), z.boolean()], {
+    error: "must be one value; write 'null', '' or '[]' in quotes",
+  })
   .transform(String)
 
 const name = value.refine(written => written.trim() !== '', 'must not be empty')

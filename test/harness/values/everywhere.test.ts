@@ -133,6 +133,27 @@ test.for([
   expect([(await observe('prove', aimed)).value, (await observe('proveUndone', aimed)).value]).toEqual(answers)
 })
 
+test('a value without quotes stays as it is typed', () => {
+  const { checks } = targetWith(`${web}
+checks: { it: { command: status, cell: { row: 007, column: 2 }, equals: 1.10, noneOf: [0x10, True, 1e3] } }`)
+  expect(checks.it).toMatchObject({
+    cell: { row: '007', column: '2' },
+    equals: '1.10',
+    noneOf: ['0x10', 'True', '1e3'],
+  })
+})
+
+test.for([
+  [['Name   Password  Role', 'admin  tulip801  rw'], 'admin  …  rw'],
+  [['| Variable_name | Value |', '| report_password | tulip801 |'], '| report_password | … |'],
+  [['Role: rw', 'masterauth: tulip801'], 'masterauth: …'],
+  [['[{\\"name\\":\\"password\\",\\"value\\":\\"tulip801\\"}]'], '"value":"…"'],
+])('the secret in %j is masked', async ([lines, masked]) => {
+  const access = accessWith(`checks: { it: { ${printing(...lines)} } }`)
+  const { shown } = await access.readSource(access.target.checks.it, { node: 'n1', called: 'it', signal: untilEnd() })
+  expect([shown.includes('tulip801'), shown]).toEqual([false, expect.stringContaining(masked)])
+})
+
 test('a check whose value is the primary is sampled', () => {
   const target = targetWith(`${web}
 onNodes: { isPrimary: 'true' }
