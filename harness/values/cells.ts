@@ -42,6 +42,9 @@ export function selectCells({ cell = {}, attribute }: Selector, all: Table[], sh
   if (doubt !== undefined) return doubted(doubt)
   const chosen = fitting.map(one => ({ ...one, rows: one.table.rows.filter(row => isChosen(row, one)) }))
   const values = chosen.flatMap(one => valuesIn(one, one.rows, attribute, fitting.length > 1))
+  const partial = fitting.map(({ table }) => table.gap).find(Boolean)
+  const hasNamedRow = typeof cell.row === 'string' && values.length > 0
+  if (partial !== undefined && !hasNamedRow) return doubted(`showed a table that ${partial}`)
   const isLoose = headingsOf(cell).length === 0 && cell.table === undefined && (!cell.row || values.length === 0)
   const gap = fitting.flatMap(unreadableRow)[0]
   if (values.length > 0) return { values, gap, isLoose }
@@ -127,8 +130,12 @@ function valuesIn(
 ): Value[] {
   const nameColumn = nameColumnOf(table)
   const title = isOneOfMany && table.titles[0] ? ` in ${shortened(table.titles[0])}` : ''
+  const byName = Map.groupBy(table.rows, row => textAt(row, nameColumn))
+  const other = filters.find(one => one.column !== nameColumn && one.column !== column)?.column
   return rows.flatMap(row => {
-    const name = shownAt(row, nameColumn === column ? (filters[0]?.column ?? -1) : nameColumn)
+    const isShared = byName.get(textAt(row, nameColumn))?.length !== 1
+    const naming = nameColumn === column ? (filters[0]?.column ?? -1) : nameColumn
+    const name = shownAt(row, isShared ? (other ?? naming) : naming)
     const { place, label } = placeOfCell(table, shortened(name), column)
     const whole: Cell = {
       text: row.cells.map(({ text }) => text).join(' | '),

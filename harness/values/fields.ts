@@ -16,17 +16,24 @@ export function selectFields({ field = [], attribute }: Selector, fields: Field[
     const others = sayNames(labelled.flatMap(({ under }) => under))
     return absent(`showed no field "${label}" under ${sayNames(sections)}, only under ${others}`)
   }
-  const saysSection = labelled.length > 1
+  const placeOf = placesAmong(labelled)
   return {
-    values: found.flatMap(one =>
-      valuesOfCell(one.value, attribute, { place: placeOfField(one, saysSection), label, lines: one.lines }),
-    ),
+    values: found.flatMap(one => valuesOfCell(one.value, attribute, { place: placeOf(one), label, lines: one.lines })),
   }
 }
 
-export function placeOfField({ label, under }: Field, saysSection: boolean): string {
-  const section = saysSection ? under.at(-1)?.replace(/[:：]$/, '') : undefined
-  return section ? `${label} under ${section}` : label
+/** Names a field by the section that the fewest with its label share: a real heading if possible, and the innermost. */
+export function placesAmong(alike: Field[]): (field: Field) => string {
+  const sharing = Map.groupBy(
+    alike.flatMap(({ under }) => under),
+    heading => heading,
+  )
+  const sharers = (heading: string): number => sharing.get(heading)?.length ?? 0
+  const isPair = (heading: string): number => Number(/=|[:：]./.test(heading))
+  return ({ label, under }) => {
+    const [section] = under.toReversed().toSorted((a, b) => sharers(a) - sharers(b) || isPair(a) - isPair(b))
+    return section && alike.length > 1 ? `${label} under ${section.replace(/[:：]$/, '')}` : label
+  }
 }
 
 /** The sections must come in this order, but others may be between them. */

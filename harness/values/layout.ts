@@ -13,6 +13,8 @@ export interface Table {
   rows: Row[]
   /** why a row may be missing or misread; it completes the sentence `the table …` */
   doubt?: string
+  /** why it may have more rows, although those that it has are right; it completes the sentence `the table …` */
+  gap?: string
 }
 
 /** The names of a column: its whole heading, and then any shorter name, such as the last line of a heading. */

@@ -5,7 +5,7 @@ import { displayed } from '../text/displayed-text.ts'
 import { valuesOfCell } from './attributes.ts'
 import { nameColumnOf, placeOfCell, selectCells } from './cells.ts'
 import type { CellSelector, Selector } from './exact-read.ts'
-import { placeOfField, selectFields } from './fields.ts'
+import { placesAmong, selectFields } from './fields.ts'
 import { nameKeyOf, parseJson, valueOf as jsonValueOf } from './json.ts'
 import type { Cell, Field, Layout, Row, Table } from './layout.ts'
 import { library } from './libraries.ts'
@@ -156,7 +156,7 @@ function isProse({ cells, lines }: Row): boolean {
 function inField(field: Field, alike: Field[]): Offer[] {
   const { label, under, lines } = field
   const sections = [[], ...under.toReversed().map(one => [one]), under]
-  return inCell(field.value, { label, place: placeOfField(field, alike.length > 1), lines }, (value, attribute, rows) =>
+  return inCell(field.value, { label, place: placesAmong(alike)(field), lines }, (value, attribute, rows) =>
     rows?.all
       ? { field: [label], ...attribute }
       : readingOnly(

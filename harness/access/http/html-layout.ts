@@ -7,7 +7,17 @@ import { structureOf } from '../../values/html/structure.ts'
 import type { Layout } from '../../values/layout.ts'
 import type { Readable } from '../../values/selection.ts'
 import { isCrossIcon } from './cross-icons.ts'
-import { hides, htmlText, isHtml, isInline, placedLinesOf, selectedIn, shownBy, type List } from './html-text.ts'
+import {
+  hides,
+  htmlText,
+  isHtml,
+  isInline,
+  isStruck,
+  placedLinesOf,
+  selectedIn,
+  shownBy,
+  type List,
+} from './html-text.ts'
 
 type Attributes = Record<string, string>
 
@@ -89,6 +99,7 @@ function treeOf(html: string): Shown | undefined {
       isTooDeep ||= own.depth > mostDepth
       if (isTooDeep) return parser.pause()
       if (name === 'option') list?.options.push({ text: '', attributes })
+      if (outer.node && isStruck(name, attributes)) outer.node.hasStruck = true
       if (!outer.node || outer.node.text !== undefined || name === 'head' || hides(name, attributes)) return
       if (attributes.class?.split(/\s+/).some(one => hidden.has(`.${one}`) || hidden.has(`${name}.${one}`))) return
       const node = (own.node = addTo(outer.node, elementOf(name, attributes, outer.node)))

@@ -10,7 +10,7 @@ export interface HtmlText {
   unchecked: string[]
 }
 
-const undisplayed = new Set(['script', 'style', 'template', 'datalist', 's', 'del', 'strike'])
+const undisplayed = new Set(['script', 'style', 'template', 'datalist'])
 /** These tags may stand inside a word. */
 const joining = new Set('a abbr b code em font i mark small span strong sub sup tt u wbr'.split(' '))
 /** These tags separate words, but start no new line. */
@@ -135,10 +135,12 @@ function uncheckedIn(line: string): string[] {
 }
 
 export function hides(name: string, { hidden, style = '', type, open }: Record<string, string>): boolean {
-  if (undisplayed.has(name) || hidden !== undefined || type === 'hidden') return true
-  return (
-    (name === 'dialog' && open === undefined) || /display\s*:\s*none|visibility\s*:\s*hidden|line-through/i.test(style)
-  )
+  if (undisplayed.has(name) || hidden !== undefined || type === 'hidden' || isStruck(name, { style })) return true
+  return (name === 'dialog' && open === undefined) || /display\s*:\s*none|visibility\s*:\s*hidden/i.test(style)
+}
+
+export function isStruck(name: string, { style = '' }: Record<string, string>): boolean {
+  return ['s', 'del', 'strike'].includes(name) || /line-through/i.test(style)
 }
 
 export function shownBy(

@@ -1,5 +1,6 @@
 // Decides which table a pager belongs to, and doubts the tables of which only a part is shown.
 import type { Layout } from '../layout.ts'
+import { gapAmong } from './notes.ts'
 import type { Pager } from './pagers.ts'
 import { around, type Shown } from './shown.ts'
 import type { FoundTable, Structure } from './structure.ts'
@@ -37,9 +38,11 @@ export function layoutOf(structure: Structure, unread: string, whole = new Set<F
   const paged = new Set(beside.flatMap(({ tables }) => tables)).difference(whole)
   const doubts = structure.tables.map(table => table.doubt ?? (paged.has(table) ? unread : whyPartial(table)))
   return {
-    tables: structure.tables.map(({ titles, columns, rows }, index) => {
+    tables: structure.tables.map((table, index) => {
+      const { titles, columns, rows, notes } = table
       const doubt = doubts[index]
-      return { titles, columns, rows, ...(doubt && { doubt }) }
+      const gap = table.gap ?? (notes && !whole.has(table) ? gapAmong(notes, rows) : undefined)
+      return { titles, columns, rows, ...(doubt && { doubt }), ...(gap && { gap }) }
     }),
     fields: [
       ...structure.fields,

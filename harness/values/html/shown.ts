@@ -21,6 +21,8 @@ export interface Shown {
   /** the page's text masks it */
   isSecret?: boolean
   colours?: string[]
+  /** a child is left out because it is struck through */
+  hasStruck?: boolean
   /** the lines of the output's text that show it */
   lines?: string[] | undefined
 }

@@ -48,7 +48,7 @@ function completes(part: TablePart, last: TablePart): boolean {
     return false
   }
   if (cells > 0) for (const { slots } of last.head) slots.splice(cells)
-  Object.assign(last, { element: part.element, body: part.body, foot: part.foot })
+  Object.assign(last, { element: part.element, body: part.body, foot: part.foot, gap: part.gap })
   delete last.doubt
   return true
 }

@@ -14,6 +14,7 @@ import {
 } from './fields.ts'
 import { cellsOf, isTable } from './grid.ts'
 import { entriesOf, isList, listOf } from './lists.ts'
+import type { Notes } from './notes.ts'
 import { headingOf, isSection, Outline } from './outline.ts'
 import { noteTotals } from './paging.ts'
 import { pagerAt, pagerInLine, type Pager } from './pagers.ts'
@@ -29,6 +30,8 @@ export interface FoundTable extends ReadTable {
   /** how many texts of the page precede its start and its end */
   start: number
   end: number
+  /** the lines beside it, if it has headings */
+  notes?: Notes
 }
 
 export interface Structure {
@@ -38,6 +41,8 @@ export interface Structure {
   pagers: (Pager & { at: number })[]
 }
 
+/** How many lines below a table may be notes on it. */
+const noteLines = 2
 const menus = ['nav', 'navigation', 'menu', 'menubar', 'tablist', 'listbox']
 
 export function structureOf(root: Shown): Structure {
@@ -55,6 +60,9 @@ class Walk {
   readonly #taken = new Set<Shown | undefined>()
   #fields = this.found.fields
   #line: Shown[] = []
+  #lastLine: Shown[] = []
+  /** those of the last table, until a heading or another table follows */
+  #notes: Notes | undefined
   #texts = 0
   #busy = 0
   #inMenus = 0
@@ -71,6 +79,7 @@ class Walk {
     if (node.text !== undefined) return this.#leaf(node)
     if (node.isBlock) this.#endLine()
     const heading = headingOf(node)
+    if (heading || isTable(node)) this.#notes = undefined
     const [isBusy, isMenu] = [Number(isCovered(node)), Number(menus.includes(node.role))]
     this.#busy += isBusy
     this.#inMenus += isMenu
@@ -116,7 +125,11 @@ class Walk {
     this.#texts += 1
     this.#add(field)
     this.#taken.add(onlyControlIn(pair.value))
+    const notes = this.#notes
+    this.#note([pair.label, ...pair.value])
+    this.#notes = undefined
     this.#inside(field.label, pair.value)
+    this.#notes = notes
   }
 
   #inside(title: string | undefined, nodes: Shown[]): void {
@@ -130,6 +143,8 @@ class Walk {
     const table = tableOf(part)
     const pairs = pairsInTable(part)
     const hasHeadings = part.head.length > 0
+    const notes = { above: [this.#lastLine], below: part.foot.map(cellsOf) }
+    this.#notes = undefined
     for (const node of allIn(part.head.flatMap(cellsOf), isTable)) this.#taken.add(node)
     // A pager may be drawn among the headings.
     for (const cell of [...part.head, ...part.foot].flatMap(cellsOf)) this.#inside(undefined, [cell])
@@ -154,7 +169,8 @@ class Walk {
     const isDescriptions = pairs.length > 0 && pairs.every(({ label }) => isLabel(label))
     const isLayout = !hasHeadings && part.body.some(row => cellsOf(row).some(isFrame))
     if (isDescriptions || isLayout || (!hasHeadings && table.rows.length === 0)) visitRows()
-    else this.#collect(part.element, table, visitRows)
+    else this.#collect(part.element, hasHeadings ? { ...table, notes } : table, visitRows)
+    if (hasHeadings) [this.#notes, this.#lastLine] = [notes, []]
   }
 
   #list(node: Shown): void {
@@ -167,7 +183,7 @@ class Walk {
     })
   }
 
-  #collect(element: Shown, table: ReadTable, visitRows: () => void): void {
+  #collect(element: Shown, table: ReadTable & { notes?: Notes }, visitRows: () => void): void {
     const outer = this.#fields
     const found: FoundTable = {
       ...table,
@@ -197,9 +213,18 @@ class Walk {
     const line = this.#line
     this.#line = []
     if (line.length === 0) return
+    if (!allIn(line).every(node => isBlank(node) || node.text === undefined)) this.#note(line)
     const pager = this.#inCells === 0 ? pagerInLine(line) : undefined
     if (pager) this.found.pagers.push({ ...pager, at: this.#texts })
     for (const field of fieldsInLine(line)) this.#add(field)
+  }
+
+  #note(line: Shown[]): void {
+    if (this.#inCells > 0) return
+    // A line between two tables that has no heading above it belongs to the first.
+    const isBelow = this.#notes !== undefined && this.#notes.below.length < noteLines
+    if (isBelow) this.#notes?.below.push(line)
+    this.#lastLine = isBelow ? [] : line
   }
 
   #add(field: Labelled): void {

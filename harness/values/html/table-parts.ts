@@ -1,4 +1,5 @@
 // Sorts the rows of a table element into titles, headings and body.
+import { integerOf, isSum } from '../table-notes.ts'
 import { nameIn, textIn } from './cells.ts'
 import { cellsOf, gridOf, type GridRow } from './grid.ts'
 import { allIn, hasClass, isField, type Shown } from './shown.ts'
@@ -12,12 +13,14 @@ export interface TablePart {
   /** sums, or a pager */
   foot: GridRow[]
   doubt?: string
+  gap?: string | undefined
 }
 
 export function partsOfTable(element: Shown): TablePart[] {
   const caption = nameIn(element.children.filter(({ role }) => role === 'caption'))
   const titles = [caption, element.attributes['aria-label'] ?? ''].filter(Boolean)
-  const filled = gridOf(element).filter(row => !isFiller(row))
+  const grid = gridOf(element)
+  const filled = grid.filter(row => !isFiller(row))
   const { rows = [], foot = [] } = Object.groupBy(filled, row =>
     row.element.parent?.role === 'tfoot' ? 'foot' : 'rows',
   )
@@ -37,7 +40,32 @@ export function partsOfTable(element: Shown): TablePart[] {
     else if (part.body.length === 0) part.head.push(row)
     else parts.push((part = { element, titles, head: [row], body: [], foot: [] }))
   }
+  const hasStruckRow =
+    allIn([element], ({ role }) => role === 'row' || role === 'caption').some(({ hasStruck }) => hasStruck) ||
+    grid.some(row => isFiller(row) && allIn([row.element]).some(({ hasStruck }) => hasStruck))
+  for (const [index, one] of parts.entries()) {
+    if (hasStruckRow) one.gap = 'has a row that is struck through'
+    else if (mayContinue(parts[index + 1], one)) one.gap = 'goes on with heading cells that may be a row'
+  }
   return parts
+}
+
+/** Whether the headings of the next part may be a row that is only emphasized: they are not marked, known, or sums. */
+function mayContinue(next: TablePart | undefined, { head, body }: TablePart): boolean {
+  const [row, headings] = [next?.head[0], head.at(-1)]
+  if (!row || !headings || row.element.parent?.role === 'thead') return false
+  const textsOf = ({ slots }: GridRow): string[] => slots.map(cell => (cell ? textIn([cell]) : ''))
+  const [texts, known, above] = [textsOf(row), textsOf(headings), body.map(textsOf)]
+  if (texts.some((text, column) => text !== '' && text === known[column])) return false
+  if (texts.length !== known.length && texts.length === next?.body[0]?.slots.length) return false
+  const isSumAt = (text: string, column: number): boolean =>
+    column === 0 ||
+    text === '' ||
+    isSum(
+      integerOf(text),
+      above.map(cells => cells[column] ?? ''),
+    )
+  return next?.body.length !== 0 || !texts.every(isSumAt)
 }
 
 /** The term of a `dl`, or the label of a component such as Descriptions, Statistic or a form item. */

@@ -17,7 +17,7 @@ export interface ReadTable extends Table {
 const expansion = /expand(?:ed|able)[-_](?:row|cell)|detail[-_](?:row|view)/
 const emptyState = /(?:^|[-_])(?:empty|placeholder|no-?(?:data|records|results))(?:$|[-_])/i
 
-export function tableOf({ element, titles, head, body, doubt }: TablePart): ReadTable {
+export function tableOf({ element, titles, head, body, doubt, gap }: TablePart): ReadTable {
   const width = [...head, ...body].reduce((most, { slots }) => Math.max(most, slots.length), 0)
   const isWide = (row: GridRow): boolean => width > 1 && cellsOf(row).length === 1 && row.slots.length > 1
   const notes = body.filter(isWide)
@@ -36,6 +36,7 @@ export function tableOf({ element, titles, head, body, doubt }: TablePart): Read
     // Some grids count their headings, and some do not.
     total: rowCount && rowCount - head.length - (body.length - data.length),
     ...(doubt && { doubt }),
+    ...(gap && { gap }),
     ...(width > mostColumns && { doubt: `has more than ${mostColumns} columns` }),
     ...(!isLoading && data.length > 0 && data.every(isWide) && { doubt: 'shows a message instead of rows' }),
   }

@@ -3,7 +3,7 @@ import type { Cell } from '../layout.ts'
 import { joined, overlap, runsOf, type Span, type Word } from './lines.ts'
 import { columnsOver, type Track } from './tracks.ts'
 
-const doubt = 'is in a line that is not aligned with its columns'
+const doubt = 'is in a line that is not aligned with its columns: use `extract`, or JSON output'
 
 export function cellsOf(words: Word[], tracks: Track[]): Cell[] {
   const runs = runsOf(words)
@@ -114,12 +114,13 @@ const isAligned = (cell: Span, track: Track): boolean => track.starts.has(cell.s
 
 const isCentred = (cell: Span, track: Track): boolean => Math.abs(cell.start + cell.end - track.start - track.end) <= 2
 
-/** A date pads the day with a second space, and a tree pads its branches. */
+/** A date pads the day with a second space, a tree pads its branches, and `FULL/  -` pads its missing half. */
 function hasGap(words: Word[] = []): boolean {
   return words.some((word, at) => {
     const before = words[at - 1]
     const isDay = /^\d$/.test(word.text) && /^\p{L}{3}$/u.test(before?.text ?? '') && at < words.length - 1
-    return before !== undefined && before.text !== '│' && word.start - before.end > (isDay ? 2 : 1)
+    const isHalf = word.text === '-' && /\p{L}\/$/u.test(before?.text ?? '')
+    return before !== undefined && before.text !== '│' && word.start - before.end > (isDay || isHalf ? 2 : 1)
   })
 }
 

@@ -1,5 +1,6 @@
 // Finds the columns of a space-aligned table, from the lines of its headings, the rule below them, and its rows.
 import type { Column } from '../layout.ts'
+import { countedCells } from './counted.ts'
 import { splitHeadings } from './heading-words.ts'
 import {
   firstEndingAfter,
@@ -28,7 +29,7 @@ export function headingsOf(lines: Line[], rule: Line | undefined, body: Line[], 
   const isRuled = pieces.length > 1 && wordsOver(lines.at(-1)!, pieces) !== undefined
   const own = lines.slice(lines.findLastIndex((line, at) => at < lines.length - 1 && isTitle(line, lines.at(-1)!)) + 1)
   const fullest = fullestOf(own)
-  const spans = isRuled ? pieces : withUnnamed(withOthers(splitHeadings(fullest, body, names), own), body)
+  const spans = isRuled ? pieces : withUnnamed(withOthers(spansIn(fullest, body, names), own), body)
   const texts = own.map(line => wordsOver(line, spans))
   const unfit = texts.lastIndexOf(undefined)
   const isClear = isRuled || unfit < own.indexOf(fullest)
@@ -42,6 +43,13 @@ export function fullestOf(lines: Line[]): Line {
   return lines.reduceRight((best, line) =>
     line.words.length > best.words.length && line.phrases.length >= best.phrases.length ? line : best,
   )
+}
+
+/** Each word is a heading if each row has a value for it, unless the user names several words as one. */
+function spansIn(line: Line, body: Line[], names: string[]): Span[] {
+  const rows = body.map(({ words }) => words)
+  const isCounted = !names.some(name => name.includes(' ')) && countedCells(rows, line.words) !== undefined
+  return isCounted ? line.words : splitHeadings(line, body, names)
 }
 
 /** Above the headings, a line with a label, or a single phrase that starts before the second column. */

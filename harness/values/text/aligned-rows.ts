@@ -1,6 +1,7 @@
 // Makes rows of space-aligned lines. A row takes several lines if a long cell leaves no room for the next.
 import type { Cell, Row } from '../layout.ts'
 import { cellsOf } from './aligned-cells.ts'
+import { countedCells } from './counted.ts'
 import { firstEndingAfter, hasLetterOrDigit, joined, phrasesOf, type Line, type Span, type Word } from './lines.ts'
 import { columnsOver, tracksOf, type Track } from './tracks.ts'
 
@@ -10,13 +11,15 @@ const shortestCutName = 24
 export function alignedRows(lines: Line[], spans: Span[]): Row[] {
   const words = lines.map(line => withoutMarker(line.words, spans[0]!))
   const tracks = tracksOf(words, spans)
+  const counted = countedCells(words, spans)
   const rows: Row[] = []
   for (let at = 0; at < lines.length; at++) {
     const first = at
     const parts: Cell[][] = []
     while (wraps(words[at]!, words[at + 1], tracks)) parts.push(cellsOf(withShortEnd(words[at++]!), tracks))
     const cut = at === first && isCutName(words[at]!, words[at + 1], tracks) ? joined(words[at++]!) : undefined
-    parts.push(cellsOf(words[at]!, tracks))
+    const placed = cellsOf(words[at]!, tracks)
+    parts.push(counted && placed.some(cell => cell.doubt) ? counted[at]!.map(cell => ({ text: joined(cell) })) : placed)
     const cells = spans.map((_, column): Cell => {
       const all = parts.map(part => part[column]!)
       return all.find(cell => cell.doubt) ?? { text: joined(all) }

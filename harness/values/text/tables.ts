@@ -1,6 +1,7 @@
 // Goes through the lines of an output, and gives each to the kind of table that it belongs to.
 import type { Table } from '../layout.ts'
 import { alignedTable } from './aligned.ts'
+import { withGap } from './gaps.ts'
 import { isHeadingLine, lookLikeHeadings, tallest } from './heading-lines.ts'
 import { borderedTable } from './bordered.ts'
 import { isBlank, isText, textsOf, undecorated, type Line } from './lines.ts'
@@ -24,8 +25,8 @@ export function tablesIn(lines: Line[], names: string[], presumes: boolean): Tab
   for (const found of [...headed, undefined]) {
     const before = lines.slice(free, found?.start)
     for (const list of listsIn(before))
-      tables.push(titled(list.table, before.slice(Math.max(0, list.start - 1), list.start)))
-    if (found) tables.push(titled(found.table, before))
+      tables.push(titled(withGap(list, before), before.slice(Math.max(0, list.start - 1), list.start)))
+    if (found) tables.push(titled(withGap(found, lines), before))
     free = found?.end ?? free
   }
   return tables

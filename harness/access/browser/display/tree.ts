@@ -30,6 +30,7 @@ export function treeOf(display: Display): Tree {
     const own = pieces.get(part)
     piece = own ?? piece
     const parent = part.around[1] ? nodes.get(part.around[1]) : root
+    if (parent && part.around.some(({ isStruck }) => isStruck)) parent.hasStruck = true
     // A cell that spans several rows is drawn in each.
     const isRepeated = part.around[1]?.role === 'row' && part.ref && cells.size === cells.add(part.ref).size
     if (!parent || parent.text !== undefined || isRepeated || (part.isStruck && part.role !== 'row' && !isCell(part)))

@@ -23,6 +23,16 @@ describe.skipIf(!findBrowser()).concurrent('with a browser', () => {
     expect([result.answer, result.asked]).toEqual([false, ['/alarms', '/alarms/2', '/alarms']])
   })
 
+  test.for([
+    `${table('Info<td>Started')}<p>Seite 1 von 6`,
+    `${table('Info<td>Started')}<p><a href="?page=2">Weiter</a>`,
+    table('Info<td>Started', '<s>Critical</s><td><s>Lost</s>'),
+    table('Info<td>Started<tr style="text-decoration: line-through"><td>Critical<td>Lost'),
+  ])('a table that may lack rows proves no absence: %s', async html => {
+    const { answer } = await read({ '/': html }, { cell: { row: { Severity: ['Critical'] } }, count: 0 })
+    expect(answer).toBeNull()
+  })
+
   test('a compared value has all pages, but an expected text needs none', async () => {
     const [compared, expected] = await Promise.all([
       read(linked, {}, { isValue: true }),
