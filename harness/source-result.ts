@@ -43,6 +43,8 @@ export interface SourceResult {
   /** what an exact read has selected, if the read has succeeded. It may have secrets */
   exact?: {
     values: Value[]
+    /** those that `equals`, `oneOf` or `noneOf` rejects */
+    mismatches: Value[]
     /** completes the sentence `node-1 …` */
     said: string
     /** the output is readable, and has no such value */

@@ -48,7 +48,8 @@ export function exactAnswer(source: Source, output: Output, judging: Judging): J
     whyUnsure(source, output, { selection, compared }, judging) ??
     (judging.isRole && compared.answer === false ? whyNoDenial(wanted, values, comparing) : undefined)
   const isAbsent = values.length === 0 && (selection.doubt === undefined || selection.isAbsent || !output.text.trim())
-  const exact = { values, said: compared.said, isAbsent: Boolean(isAbsent) && doubt === undefined }
+  const mismatches = values.filter(value => holdsFor(value, { ...wanted, number: [] }, comparing) === false)
+  const exact = { values, mismatches, said: compared.said, isAbsent: Boolean(isAbsent) && doubt === undefined }
   if (doubt !== undefined) return { answer: null, problem: doubt, exact }
   return compared.answer ? { answer: true, exact } : { answer: compared.answer, problem: compared.said, exact }
 }

@@ -133,7 +133,7 @@ export const outputs: Outputs[] = [
   [/\$.role/, '{"role":"ACTIVE","peer":"STANDBY"}', ['"ACTIVE","peer":"STANDBY', '"STANDBY","peer":"ACTIVE']],
   [/\$.results/, '{"results":[{"id":1}]}', ['{"id":1}', '']],
   [/field Alarms/, 'Alarms: off\nBackup: off', ['off', 'on']],
-  [/shopctl list/, 'Name     State\ntest-u1  active\nsales    active', ['active', 'locked']],
+  [/shopctl list/, 'Name     State\ntest-u1  active\nsales    active', ['test-u1  active\n', '']],
 ]
 
 function table(headings: string[], ...rows: string[][]): string {

@@ -4,6 +4,8 @@ import { NotSent, useCommand, type Destination } from './not-sent.ts'
 
 export function inUrl(untrimmed: string, at: Destination): string {
   const value = untrimmed.trim()
+  if (/[\r\n]/.test(value) && at.isAction)
+    throw new NotSent(at, `has several lines, so it may be a list. Remember one value, or, ${useCommand}`)
   const [, origin = '', rest = ''] = /^(\w+:\/\/[^/?#]*)?(.*)$/s.exec(at.before) ?? []
   if (/\?[^#]*$/.test(rest)) return inQuery(value, at)
   // `https://vip$LINK`, `/api$LINK` and `/$LINK` leave the separators to the value.
@@ -29,8 +31,8 @@ function inHost(value: string, at: Destination): string {
 /** A link, with any query of its own. Only the `#/` of a page's route is known to begin a fragment. */
 function asPath(value: string, at: Destination): string {
   const [path = ''] = value.split('?')
-  if (/[\\\n]|#(?!!?\/)/.test(value) && at.isAction)
-    throw new NotSent(at, `stands for a path, but has a \`#\`, a backslash or a line break; ${useCommand}`)
+  if (/\\|#(?!!?\/)/.test(value) && at.isAction)
+    throw new NotSent(at, `stands for a path, but has a \`#\` or a backslash; ${useCommand}`)
   requireNoDots(path, at)
   return value
 }

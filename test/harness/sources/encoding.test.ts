@@ -51,6 +51,12 @@ test.for([
   expect(() => requestAt({ ...source, method: 'DELETE' }, place)).toThrow(why)
 })
 
+test.for(['http://gw/backups/$V', 'http://gw/backups?id=$V'])('%s with two lines changes nothing', url => {
+  const [source, place] = [{ url: written(url) }, placeWith('7\n8')]
+  expect(requestAt(source, place).url).toBe(url.replace('$V', '7%0A8'))
+  expect(() => requestAt(source, place, true)).toThrow('has several lines')
+})
+
 test.for([
   ['{"name":"$V"}', 'a","admin":"1', String.raw`{"name":"a\",\"admin\":\"1"}`],
   ['{"name":"$V"}', 'LAB\\joe\nx', String.raw`{"name":"LAB\\joe\nx"}`],

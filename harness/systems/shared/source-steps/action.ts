@@ -30,7 +30,7 @@ interface ActionParts {
 export interface Attempt {
   change: NonNullable<StepEvent['change']>
   output: string
-  /** its undo is due at the end, unless the proof then says no */
+  /** its undo is due at the end, unless the proof then reads as before the action */
   needsUndo: boolean
 }
 

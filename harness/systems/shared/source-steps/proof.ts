@@ -3,6 +3,8 @@ import { isFamiliar } from '../../../faults/custom/familiar.ts'
 import { expectsText, type SourceResult } from '../../../source.ts'
 import type { Source } from '../../../sources/keys.ts'
 import { eventually, NotObserved, type PollResult } from '../../../time/eventually.ts'
+import { isExact } from '../../../values/exact-read.ts'
+import { baselineOf, differenceFrom, type Baseline } from './baseline.ts'
 
 /** How long an effect may take to show, unless the step has `within`. */
 export const usualLag = '30s'
@@ -12,10 +14,17 @@ export interface UsualNo {
   failure: string | undefined
   /** only of a text match on a console or a page, where an unknown error message lacks the expected text too */
   shown: string | undefined
+  /** only of an exact read */
+  baseline?: Baseline
 }
 
-export function usualNoOf({ expect, page }: Source, { output, shown }: SourceResult): UsualNo {
-  return { failure: output.failure, shown: expect && (output.lacksExitCode || page) ? shown : undefined }
+export function usualNoOf(source: Source, result: SourceResult): UsualNo {
+  const { output, shown } = result
+  return {
+    failure: output.failure,
+    shown: source.expect && (output.lacksExitCode || source.page) ? shown : undefined,
+    ...(isExact(source) && { baseline: baselineOf(source, result) }),
+  }
 }
 
 /**
@@ -34,7 +43,9 @@ export function asProof<Result extends SourceResult>(result: Result, source: Sou
     return unknown('is an error (if it means no, set `exitCode` or `acceptStatus`)')
   const isUsual =
     !usual || ((failure ?? usual.failure) === usual.failure && isFamiliar(result.shown, source, usual.shown))
-  return isUsual ? result : unknown('is unlike its answer before the action')
+  if (!isUsual) return unknown('is unlike its answer before the action')
+  const problem = usual?.baseline && differenceFrom(usual.baseline, source, result)
+  return problem === undefined ? result : { ...result, answer: null, problem }
 }
 
 /** Reads a proof until it gives the wanted answer, and returns its last result. `read` must not reject. */

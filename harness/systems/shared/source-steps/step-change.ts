@@ -106,7 +106,7 @@ async function unprovenAttempt(change: StepChange, context: FaultContext): Promi
   }
 }
 
-/** The proof said no before the action, so only another no keeps the undo from running. */
+/** The proof said no before the action, so only the same no keeps the undo from running. */
 async function provenAttempt(
   change: StepChange,
   { source, lagMs, usual }: ChangeProof,

@@ -132,6 +132,108 @@ describe('on a shell', () => {
   })
 })
 
+describe('an exact proof', () => {
+  const alarms = { field: 'Alarms', equals: 'off' }
+  const state = { cell: { row: 'test', column: 'State' }, equals: 'active' }
+  const exists = { cell: { row: 'test', column: 'Name' }, count: 1 }
+  const users = (...rows: string[]): string => ['Name   State', 'admin  active', ...rows].join('\n')
+  const [active, locked] = [users('test   active'), users('test   locked')]
+
+  /** A product that shows these outputs before the action, after it, and after the undo. */
+  function product(keys: object, [before, done, undone]: readonly [string, string, string]) {
+    const made = lab()
+    const file = `${made.path}.shown`
+    const show = (text: string): void => writeFileSync(file, `${text}\n`)
+    show(before)
+    writeFileSync(`${file}.done`, `${done}\n`)
+    writeFileSync(`${file}.undone`, `${undone}\n`)
+    const options = {
+      prove: { command: `cat ${file}`, ...keys },
+      undo: `${made.logs('undo')}; cp ${file}.undone ${file}`,
+    }
+    const act = (own = {}) => made.t.run(`cp ${file}.done ${file}`, { ...options, within, ...own })
+    return { ...made, file, show, act }
+  }
+
+  test('what a later step has changed again is still undone', async () => {
+    const { act, show, heal, log, remaining } = product(state, [users(), active, users()])
+    await act()
+    show(locked)
+    expect([(await heal()).left, log(), remaining()]).toEqual([[], ['undo'], []])
+  })
+
+  test('an action with another effect fails, and is undone', async () => {
+    const { act, ended, heal, log, remaining } = product(state, [users(), locked, users()])
+    expect(await ended(act())).toMatch(/^fail/)
+    expect([(await heal()).left, log(), remaining()]).toEqual([[], ['undo'], []])
+  })
+
+  test('an action without an effect is not undone', async () => {
+    const { act, ended, heal, log, remaining } = product(state, [locked, locked, users()])
+    expect(await ended(act())).toMatch(/^fail/)
+    expect([(await heal()).left, log(), remaining()]).toEqual([[], [], ['uncertain']])
+  })
+
+  test('a proof of existence protects an account in any state', async () => {
+    const { act, ended, heal, log } = product(exists, [locked, active, users()])
+    expect(await ended(act())).toContain('already shows the change')
+    expect([(await heal()).left, log()]).toEqual([[], []])
+  })
+
+  test.for([
+    [
+      alarms,
+      ['Alarms: on', 'Alarms: off', 'Alarms: stuck'],
+      'Alarms: stuck, but before the action it showed Alarms: on',
+    ],
+    [state, [locked, active, users()], 'but before the action it showed State of test: locked'],
+    [{ json: '$[*]', equals: 'off' }, ['["on","on"]', '["off","off"]', '["on","off"]'], 'but before the action'],
+    [{ json: '$[*]', count: 2 }, ['[1]', '[1,2]', '[1,2,3]'], '(3 in all), but before the action'],
+  ] as const)('%j: after %j, the change remains', async ([keys, outputs, said]) => {
+    const { act, heal, remaining } = product(keys, outputs)
+    await act()
+    expect((await heal()).left[0]).toContain(said)
+    expect(remaining()).toEqual(['not-undone'])
+  })
+
+  test.for([
+    [exists, [users(), active, users('other  active')]],
+    [{ json: '$[*]', equals: 'off' }, ['["a","b"]', '["off","off"]', '["b","a"]']],
+    [{ json: '$[*]', noneOf: ['test'] }, ['["a","test"]', '["a"]', '["a","b","test"]']],
+    [{ json: '$[*]', count: 0 }, ['[1,2,3]', '[]', '[4]']],
+    [{ field: 'Load', number: 'at least 90' }, ['Load: 3', 'Load: 97', 'Load: 11']],
+    [{ expect: 'suspended' }, ['Role: active', 'Role: suspended', 'Role: standby']],
+  ] as const)('%j: after %j, the change is undone', async ([keys, outputs]) => {
+    const { act, heal, log, remaining } = product(keys, outputs)
+    await act()
+    expect([(await heal()).left, log(), remaining()]).toEqual([[], ['undo'], []])
+  })
+
+  test('an undo may pass through another value', async () => {
+    const { act, file, heal } = product(alarms, ['Alarms: on', 'Alarms: off', 'Alarms: starting'])
+    const prove = { ...alarms, command: `cat ${file}; if grep -q starting ${file}; then echo Alarms: on > ${file}; fi` }
+    await act({ prove, within: '30s' })
+    expect([(await heal()).left, readFileSync(file, 'utf8')]).toEqual([[], 'Alarms: on\n'])
+  })
+
+  test('a secret is compared, but neither journalled nor shown', async () => {
+    const outputs = ['Password: tulip9931', 'Password: test', 'Password: daisy4410'] as const
+    const { act, heal, files } = product({ field: 'Password', equals: 'test' }, outputs)
+    await act()
+    const { left } = await heal()
+    expect(left[0]).toContain('but before the action')
+    expect(left[0] + readFileSync(files.journal.path, 'utf8')).not.toMatch(/tulip|daisy/)
+  })
+
+  test('a journal without the earlier reading takes any no', async () => {
+    const { act, heal, files } = product(alarms, ['Alarms: on', 'Alarms: off', 'Alarms: stuck'])
+    await act()
+    const { path } = files.journal
+    writeFileSync(path, readFileSync(path, 'utf8').replaceAll(/,?"baseline":\{[^}]*\}/g, ''))
+    expect((await heal()).left).toEqual([])
+  })
+})
+
 describe('on a console', () => {
   const done = '命令执行完成'
 
