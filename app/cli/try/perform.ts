@@ -26,6 +26,7 @@ import { sourceOf, type Result, type Trial } from './trial.ts'
 import { listingOf } from './values.ts'
 import { nodeOf } from '../../../harness/own-commands.ts'
 import { isExact } from '../../../harness/values/exact-read.ts'
+import { stepSource } from '../../../harness/systems/shared/source-steps/step-reader.ts'
 
 const withoutFaults = { disruption: { failure: 'none' } } as const
 
@@ -62,7 +63,10 @@ export async function performTrials(
         const name = trial.step.remember?.toLowerCase()
         if (name !== undefined) unread[(result.holdsNow ?? result.answer === 'yes') ? 'delete' : 'add'](name)
         // A plan has too many outputs, an exact read that holds needs no help, and a confidential one shows nothing.
-        const source = trial.case === undefined && result.outputs.length > 0 ? sourceOf(trial.step, target) : undefined
+        const source =
+          trial.case === undefined && !trial.step.prove && result.outputs.length > 0
+            ? sourceOf(trial.step, target)
+            : undefined
         const listing = source && !(isExact(source) && result.answer === 'yes') && story.list?.(source)
         found(masked({ ...result, ...listing }, redactorFor([target, chain])))
       }
@@ -162,7 +166,7 @@ function notingReads(access: Access, story: TrialStory): Access {
         node: typeof node === 'string' ? nodeOf(access.target, node) : node,
         variables: options.variables,
       }
-      story.list ??= written => listingOf(written, result, place)
+      if (options.called === stepSource) story.list ??= written => listingOf(written, result, place)
       if (controls) story.seen.pages.push({ node: typeof node === 'object' ? node.name : node, controls })
       return result
     },

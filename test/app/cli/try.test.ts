@@ -19,6 +19,7 @@ async function pair() {
   const start = async (role: string): Promise<object> => {
     const answers: Record<string, string> = {
       'show ha': `Role: ${role}\nPeer: up`,
+      'show links': 'Name  Admin  Link\nha1   up     down',
       'show config': `hostname fw\nfailover key tulip801\nbanner ${password}`,
     }
     const appliance = await startAppliance((line, terminal) => {
@@ -62,11 +63,28 @@ test('a source is read on the primary, and shown without secrets and with its ma
     | failover key …
     | banner …
 YES
-  expected  "hostname"
+  expected  "hostname" (text match)
   observed  b showed "hostname fw"
 `,
   })
   expect(sent).toEqual(['master: show config'])
+})
+
+test('the values of an output are listed with their checks', async () => {
+  const { tried } = await pair()
+  const { stdout } = await tried('{ command: show links, only: ha1, expect: up }', ...yes)
+  expect(stdout).toContain(`values, each with its check
+  Admin of ha1: up
+      { command: show links, cell: { row: ha1, column: Admin }, equals: up }
+  Link of ha1: down
+      { command: show links, cell: { row: ha1, column: Link }, equals: down }
+YES`)
+  expect(await tried('{ command: show links, cell: { row: ha1, column: Link }, equals: up }', ...yes)).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining(`NO
+  expected  Link of ha1: equal to up (exact read)
+  observed  b showed Link of ha1: down, expected up`),
+  })
 })
 
 test.for<[string[], number, string, number]>([
@@ -74,6 +92,7 @@ test.for<[string[], number, string, number]>([
   [['peer-lost'], 4, 'not-judged', 2],
   [['{ command: show ha, extract: "Lag (.)", number: at most 3 }'], 1, 'no', 1],
   [['show ha'], 4, 'unknown', 1],
+  [['{ command: show ha, field: Role }'], 4, 'not-judged', 1],
   [['Command: show ha\r\nExpect: master', '--on', 'standby'], 1, 'no', 1],
   [[' - check: { command: show ha, expect: master }\n   within: 1h'], 1, 'no', 2],
   [['{ command: show nothing, expect: up }', ...yes], 4, 'unknown', 1],

@@ -25,6 +25,9 @@ interface ReaderParts {
   secrets: string[]
 }
 
+/** Tells the reads of a step's own source from those that find its node. */
+export const stepSource = 'the step'
+
 export class StepReader {
   readonly source: ParsedSource
   readonly variables: Record<string, string>
@@ -75,7 +78,7 @@ export class StepReader {
       variables: this.variables,
       ...(runsOn !== undefined && { node: place.node ?? runsOn, runsOn }),
       access: this.#parts.driver.cluster.access,
-      called: 'the step',
+      called: stepSource,
       secrets: this.#parts.secrets,
       signal,
       isValue: this.#use === 'read',

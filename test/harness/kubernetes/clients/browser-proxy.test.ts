@@ -14,7 +14,7 @@ test.skipIf(!findBrowser())("a member's page and URL load by its name, or say wh
   const sources = new Sources(openAccess(target), browser)
   const read = (source: Source): Promise<unknown> => sources.read('step', source, { node: target.nodes[0] }, signal)
   const url = `http://NODE:${port}/`
-  expect(await read({ url })).toEqual({ text: `db-0:${port}` })
+  expect(await read({ url })).toEqual({ text: `db-0:${port}`, status: 200 })
   expect(await read({ page: url })).toMatchObject({ text: `db-0:${port}` })
   remove('db-0')
   await expect

@@ -70,12 +70,12 @@ test.each([
 test.each([
   [
     { command: 'echo at $HAYWIRE_PRIMARY', expect: 'at $HAYWIRE_PRIMARY' },
-    'n1 and n2 showed "at n1", while n1 is primary\n| at n1',
+    'n1 and n2 showed "at n1", while n1 is primary (text match)\n| at n1',
   ],
   [{ clientCommand: 'echo $HAYWIRE_NODE', on: 'standbys' }, 'n2 succeeded: "n2", while n1 is primary\n| n2'],
   [
     { command: 'echo no quorum >&2; exit 2', exitCode: 2, expect: 'no quorum' },
-    'n1 and n2 showed "no quorum"\n| no quorum',
+    'n1 and n2 showed "no quorum" (text match)\n| no quorum',
   ],
   [
     { command: 'echo at n10', expect: 'at $HAYWIRE_PRIMARY' },
@@ -94,17 +94,20 @@ test.each([
   ],
   [
     { command: 'printf "waiting\\rready  "', expect: 'ready', absent: 'waiting' },
-    'n1 and n2 showed "ready" and no "waiting"\n| ready',
+    'n1 and n2 showed "ready" and no "waiting" (text match)\n| ready',
   ],
   [
     { command: 'echo Error: no socket >&2', absent: 'OFFLINE' },
     'FAILS n1 and n2 printed the error "Error: no socket", but reported success: fix it, and add `expect`\n' +
       '| Error: no socket',
   ],
-  [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'n1 and n2 showed no "OFFLINE"\n| error: 0'],
+  [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'n1 and n2 showed no "OFFLINE" (text match)\n| error: 0'],
   [{ clientCommand: 'echo n2 down', absent: '$HAYWIRE_NODE down' }, 'FAILS n2 showed "n2 down"\n| n2 down'],
   [{ command: 'yes' }, 'FAILS n1 and n2 gave more than 256 KiB of text'],
-  [{ command: 'echo up', expect: 'up', when: 'step' }, 'only checked by steps; now: n1 and n2 showed "up"\n| up'],
+  [
+    { command: 'echo up', expect: 'up', when: 'step' },
+    'only checked by steps; now: n1 and n2 showed "up" (text match)\n| up',
+  ],
   [
     { command: 'true', when: 'no-quorum' },
     'FAILS it holds on the healthy cluster too, so it cannot show a loss of quorum',
@@ -167,7 +170,7 @@ test('a URL follows redirects, may name the primary, and needs a good status', a
   await once(server, 'listening')
   const site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   expect(await tried('checks', { url: `${site}/$HAYWIRE_PRIMARY`, expect: 'fine' })).toBe(
-    `${site}/n1 showed "fine", while n1 is primary\n| fine`,
+    `${site}/n1 showed "fine", while n1 is primary (text match)\n| fine`,
   )
   expect(await tried('checks', { url: `${site}/n2`, expect: 'fine' })).toBe(
     `FAILS ${site}/n2 answered 503: "fine"\n| fine`,
