@@ -149,7 +149,8 @@ function isInColumns({ label, lines: [line = ''] }: Field): boolean {
 /** Its cells are mere words, with single spaces between them. */
 function isProse({ cells, lines }: Row): boolean {
   const words = cells.flatMap(({ text }) => text || [])
-  return words.join(' ') === lines.join('').trim() && !words.some(word => /\p{L}\S*\d|\d[.:]\d|\s/u.test(word))
+  const data = words.filter(word => /\p{L}\S*\d|\d[.:]\d|\s/u.test(word))
+  return words.join(' ') === lines.join('').trim() && data.length < 2
 }
 
 /** `alike` are the fields with its label. */

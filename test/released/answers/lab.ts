@@ -48,7 +48,10 @@ export async function startLab(): Promise<Lab> {
     for (const [name, { check, endpoint }, output] of sources) {
       outputs.set(name, output ?? '')
       if (output !== null) writeFileSync(join(folder, name), output)
-      const command = String(check?.clientCommand ?? 'cat "$OUTPUT"').replaceAll('$OUTPUT', join(folder, name))
+      const command = ((check?.clientCommand as string | undefined) ?? 'cat "$OUTPUT"').replaceAll(
+        '$OUTPUT',
+        join(folder, name),
+      )
       if (endpoint) endpoints[name] = { ...endpoint, url: urlOf(name) }
       else checks[name] = { ...check, ...(check?.url ? { url: urlOf(name) } : { clientCommand: command }) }
     }

@@ -25,7 +25,7 @@ const table = fc.record({
   isRuled: fc.boolean(),
 })
 
-test('a row is never lost, and a cell without a doubt is right', () => {
+test('a row is never lost, and a cell without a doubt is right', async () => {
   const property = fc.property(table, ({ before, broken, after, gap, widths, isRuled }) => {
     const rows = [...before, broken, ...after]
     const all = [columns.map(({ heading }) => heading), ...rows]
@@ -44,7 +44,7 @@ test('a row is never lost, and a cell without a doubt is right', () => {
       }
     }
   })
-  fc.assert(property, { seed: 1, numRuns: 500 })
+  await fc.assert(property, { seed: 1, numRuns: 500 })
 })
 
 const filled = (unit: string, size = 64 * 1024): string => unit.repeat(size / unit.length)
