@@ -48,6 +48,13 @@ export function hasComparison(read: ExactRead): boolean {
   return read.number !== undefined || comparisonKeys.some(key => read[key] !== undefined)
 }
 
+/** The plain words before the group of a pattern, which name its value. Empty if there is more to them than spaces. */
+export function labelOfPattern(extract: string): string {
+  const spaced = extract.replaceAll(/\\[sW][*+]?/g, ' ')
+  const [, words = ''] = /^\^? *(\p{L}[\p{L}\d _-]*)(?:[ :=]|\\[[(])*\((?!\?)/u.exec(spaced) ?? []
+  return words.replaceAll(/ +/g, ' ').trim()
+}
+
 /** Only these keys of a source or an endpoint, or undefined if it is no exact read. */
 export function exactPartOf(source: ExactRead): ExactRead | undefined {
   const keys = [...exactKeys, 'extract', 'number'] as const

@@ -1,7 +1,7 @@
 // Says what an exact read selects and expects, in words that reports can translate.
 import { message, nested } from '../message.ts'
 import { isColumnNumber, sayRow } from './cells.ts'
-import type { ExactRead } from './exact-read.ts'
+import { labelOfPattern, type ExactRead } from './exact-read.ts'
 
 /** `Link of ha1` */
 export function saySelector(read: ExactRead): string {
@@ -31,8 +31,8 @@ export function sayExpected(read: ExactRead): string {
 }
 
 function sayPlace({ json, xpath, metric, cell, field, extract }: ExactRead): string {
-  const written = json ?? xpath ?? metric ?? field?.join(' > ')
-  if (written !== undefined) return message('value.written', '{selector}', { selector: written })
+  const written = json ?? xpath ?? metric ?? field?.join(' > ') ?? (cell ? '' : labelOfPattern(extract ?? ''))
+  if (written !== '') return message('value.written', '{selector}', { selector: written })
   if (!cell)
     return extract === undefined
       ? message('value.output', 'the output')

@@ -3,7 +3,7 @@ import { displayed } from '../text/displayed-text.ts'
 import { textOf } from '../text/error-text.ts'
 import { withVariables } from '../text/variables.ts'
 import { headingsOf, selectCells } from './cells.ts'
-import { hasSelector, type ExactRead } from './exact-read.ts'
+import { hasSelector, labelOfPattern, type ExactRead } from './exact-read.ts'
 import { selectFields } from './fields.ts'
 import { selectJson } from './json.ts'
 import { selectMetric } from './metrics.ts'
@@ -84,7 +84,8 @@ function linesIn(text: string): Selection {
 }
 
 function matchesIn(text: string, extract: string, shown: string): Selection {
-  const values = partsBy(extract)({ place: '', label: '', text }).filter(({ doubt }) => doubt === undefined)
+  const label = labelOfPattern(extract)
+  const values = partsBy(extract)({ place: label, label, text }).filter(({ doubt }) => doubt === undefined)
   const lack = `showed nothing that \`extract\` matches, but ${sayText(shown)}`
   return { values, lack, isLoose: values.length === 0 }
 }

@@ -165,6 +165,7 @@ test.for([
   [`json: '$.gateways[*].state', equals: online`, 'json', 'no: showed state of n2: offline, expected online'],
   [`json: $.password, equals: x`, 'json', 'no: showed $.password: …, expected x'],
   [`xpath: //node/@online, equals: true`, 'xml', 'no: showed online of node n2: false, expected true'],
+  [`extract: 'Lag:\\s+(\\S+)', equals: 0`, 'sections', 'no: showed Lag: 1,250, expected 0'],
   [`metric: up, noneOf: 0`, 'metrics', 'no: showed up{node="n2",job="a b"}: 0, expected not 0'],
   [`field: [Peer, State], equals: Standby`, 'sections', 'yes: showed State under Peer: Standby'],
   [
@@ -222,6 +223,8 @@ test.for([
   [`cell: { row: ha1, column: Link }, equals: up`, 'Link of ha1: equal to up (exact read)'],
   [`json: $.a, oneOf: [b, $HAYWIRE_PRIMARY], count: 2`, '$.a: one of b, <the primary> and 2 in all (exact read)'],
   [`field: Role, noneOf: a, expect: b`, 'Role: none of a (exact read) and "b" (text match)'],
+  [`extract: 'Active\\s+server \\((\\S+)\\)', equals: a`, 'Active server: equal to a (exact read)'],
+  [`extract: 'a|b (c)', equals: a`, 'each match of a|b (c): equal to a (exact read)'],
   [`expect: up`, '"up" (text match)'],
 ])('reports describe %s', ([keys, words]) => {
   expect(expectationOf(checkOf(keys))).toBe(words)
