@@ -57,7 +57,7 @@ function whyAmbiguous(
   { hits, judged, all }: Record<'hits' | 'judged' | 'all', Offer[]>,
   { has, isKept, isSecret }: { has(offer: Offer): boolean; isKept(text: string): boolean } & Comparing,
 ): { said: string; meant: Offer[]; isEverywhere?: boolean } | undefined {
-  const [hit, second] = hits.filter(({ value }) => !hasWords(value.label, words))
+  const [hit, second] = hits.filter(({ value }) => !hasWords(`${value.label}:`, words))
   if (!hit) return undefined
   const say = (offers: Offer[]): string =>
     sayValues(
@@ -65,7 +65,9 @@ function whyAmbiguous(
       { isSecret },
     )
   const { label, lines, text } = hit.value
-  const lacking = judged.filter(one => !has(one) && one.table === hit.table && one.value.label === label)
+  const lacking = judged.filter(
+    one => !has(one) && one.table === hit.table && one.value.label === label && one.attribute === hit.attribute,
+  )
   if (second) {
     const meant = second.value.label === label ? [hit] : [hit, second]
     return { said: `it is in ${say(hits)}`, meant, isEverywhere: meant.length === 1 && lacking.length === 0 }

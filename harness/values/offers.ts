@@ -19,6 +19,8 @@ export interface Offer {
   value: Value
   /** the table that it is in */
   table?: Table
+  /** what it is of its cell, if not the text */
+  attribute?: Selector['attribute']
   /** Undefined if no selector reads it surely. */
   selector(rows?: Rows): Selector | undefined
 }
@@ -212,6 +214,7 @@ function inCell(
   return attributes.flatMap(attribute =>
     valuesOfCell(cell, attribute, where).map(value => ({
       value,
+      attribute,
       selector: (rows?: Rows) => selectorFor(value, attribute ? { attribute } : {}, rows),
     })),
   )

@@ -92,9 +92,17 @@ test.for([
 
 test.for([
   ["expect: 'Role: active'", 'Role: active\nPeer: up'],
+  ["expect: 'Role:'", 'Role: standby'],
   ['expect: OK', 'OK'],
   ['expect: Welcome', 'Welcome to the shop\nIt is open today'],
   ['field: Local, equals: Active', 'Local: Active\nPeer: Active'],
 ])('%s is not ambiguous', ([keys, text]) => {
   expect(noteOn(keys, text)).toBeUndefined()
+})
+
+test("a cell's colour is no second value that lacks the text", () => {
+  const cells = [{ text: 'Replication' }, { text: 'Running', colours: ['green'] }]
+  const table = { titles: [], columns: [['Service'], ['Status']], rows: [{ cells, lines: ['Replication Running'] }] }
+  const output = { text: 'Replication Running', layout: { tables: [table], fields: [] } }
+  expect(ambiguityIn(checkOf('expect: Running'), output, place, same => same)).toBeUndefined()
 })
