@@ -77,7 +77,7 @@ function Node({ name, state, index, ask }) {
           <Switch
             aria-label="Maintenance"
             isChecked={isMaintained}
-            onChange={() => send({ maintain: name }).then(() => maintain(true))}
+            onChange={() => void send({ maintain: name }).then(() => maintain(true))}
           />
         </Td>
         <Td dataLabel="Actions">
