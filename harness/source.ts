@@ -66,7 +66,7 @@ export function goesToConsole(source: Source, target: Target, node: TargetNode):
   return source.command !== undefined && 'onNodes' in target && hasConsole(node) && !goesToShell(source, target, node)
 }
 
-/** Whether its output must have a certain text or value. `absent` is not enough, because an error message satisfies it too. */
+/** Whether its output must have a certain text or value. `absent` is not enough: an error message satisfies it. */
 export function expectsText(source: Source & { primary?: string }): boolean {
   const { expect, extract, primary, only, number } = source
   return (expect ?? extract ?? primary ?? only ?? number) !== undefined || isExact(source)

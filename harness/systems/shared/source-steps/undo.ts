@@ -15,7 +15,7 @@ export function hasMadeChange(source: Source, answer: Answer): boolean {
   return !noChange.test(printed) && !(creation.test(saySource(source)) && existed.test(printed))
 }
 
-/** Whether it may have passed with an error, as a test of a refusal does. The status of a page's requests is unknown. */
+/** Whether it may have passed with an error, as a test of a refusal does. A page's status is unknown. */
 export function acceptsError(source: Source, { output }: Answer): boolean {
   const { exitCode = 0, acceptStatus = [], expect } = source
   const statuses = output.status === undefined ? acceptStatus : [output.status]
