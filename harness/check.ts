@@ -32,6 +32,7 @@ export type Gap =
   | 'watch' // time after the recovery
   | 'write-rate'
   | 'acknowledgement' // of any write
+  | 'next-node' // a client that does not fail on a lost node
   | 'content' // of the records
   | 'log'
   | 'shown-primary' // a check's answer to who is primary

@@ -23,6 +23,7 @@ export function whileNoNodeServed(nodes: NodeService[]): ObservedInterruption[] 
       return {
         from,
         to,
+        latestStart: Math.max(from, ...within.flatMap(part => (part.from <= from ? (part.latestStart ?? []) : []))),
         lastFailure: Math.min(to, ...within.filter(part => part.to >= to).map(part => part.lastFailure ?? to)),
         ms: Math.max(0, to - from - Math.max(0, pausedMs)),
         errorMs: Math.max(...within.map(({ errorMs }) => errorMs)),

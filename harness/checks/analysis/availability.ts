@@ -5,9 +5,10 @@ import type { Tolerance } from '../../tolerance.ts'
 import { whileNoNodeServed } from './any-node.ts'
 import { evidenceOf, memoized, readingsOf } from './evidence.ts'
 import { inMinority, withItsNode, type ExclusionWindow } from '../tolerances/exclusion-windows.ts'
-import { describeFault, type FaultTimeline } from './faults.ts'
+import { describeFault, faultsOf, type FaultTimeline } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import { readConnected } from './answers.ts'
+import { onsetOf } from './in-flight.ts'
 import { faultsBehind, jointAmong } from './joint-faults.ts'
 import { blockedPings, lateDuringAudits, noMajority, presenterPause } from '../tolerances/outages.ts'
 import { longestOfEach, observedOutagesOf, type Observer } from './observed-outages.ts'
@@ -53,6 +54,7 @@ export interface EndpointAnalysis {
   writes?: Writes
   /** If the writes are spread over shards: when one of them had lost its primary. */
   shardFailoversIn?(view: ScenarioView): ShardFailover[]
+  hasShards?(view: ScenarioView): boolean
 }
 
 /** The writes that fail in this time are one outage, that of `service`, although those to other shards succeed. */
@@ -105,11 +107,12 @@ export function analyzeEndpoints(
     name: probe.id,
     ...(probe.door.service !== undefined && { service: probe.door.service }),
     readings: probe.readings,
-    interruptions: judged(view).interruptions.flatMap(({ surface: of, failed, before, ms, errorMs, countedFrom }) =>
-      of === probe && failed
-        ? { from: failed.first, to: before, lastFailure: failed.last, ms, errorMs, ...(countedFrom && { countedFrom }) }
-        : [],
-    ),
+    interruptions: judged(view).interruptions.flatMap(one => {
+      const { surface: of, failed, before, ms, errorMs, countedFrom } = one
+      if (of !== probe || !failed) return []
+      const times = { from: failed.first, to: before, latestStart: onsetOf(one, faultsOf(view)) }
+      return { ...times, lastFailure: failed.last, ms, errorMs, ...(countedFrom && { countedFrom }) }
+    }),
   })
   const servicesOf = memoized((view): Observer[] =>
     [...Map.groupBy(probesOf(view), withoutNode)].flatMap(([name, probes]) => {
@@ -217,8 +220,8 @@ export function outagesByObserver(view: ScenarioView, endpoints: EndpointAnalysi
   return observedOutagesOf(view, endpoints.observersOf(view, endpoints.surfacesOf(view)))
 }
 
-export function describeOutageOf(faults: FaultTimeline[], { failed, before }: ProbeInterruption): string {
-  const fault = faultsBehind(jointAmong(faults), failed?.first ?? before)?.main
+export function describeOutageOf(faults: FaultTimeline[], interruption: ProbeInterruption): string {
+  const fault = faultsBehind(jointAmong(faults), onsetOf(interruption, faults))?.main
   return fault ? `after ${describeFault(fault)}` : 'before any fault'
 }
 

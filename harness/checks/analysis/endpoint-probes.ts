@@ -49,6 +49,8 @@ export interface EndpointProbe {
   /** `request`: a protocol other than HTTP, or a command. `kept`: requests on a connection that stays open */
   kind: 'tcp' | 'http' | 'request' | 'ping' | 'kept'
   gapMs: number
+  /** how long a command takes to start */
+  startUpMs?: number
   /** a wrong answer has a value, and also an error that describes it unless its status does */
   readings: ProbeReading<Served>[]
   odd: Finding[]
@@ -86,7 +88,7 @@ export function endpointProbesOf(view: ScenarioView, endpoint: EndpointFacts): E
         { probe, from, ...source },
         kind === 'tcp' ? readConnected : readReply,
       )
-      const timed = endpoint.request === 'command' ? withoutStartUp(readings, firstFault(view)) : readings
+      const startUpMs = endpoint.request === 'command' ? startUpMsOf(readings, firstFault(view)) : 0
       const id = `${probe}${of} from ${from}`
       return {
         id,
@@ -95,7 +97,8 @@ export function endpointProbesOf(view: ScenarioView, endpoint: EndpointFacts): E
         probe,
         kind,
         gapMs: gapMs[kind],
-        readings: timed.map(explained),
+        startUpMs,
+        readings: withoutStartUp(readings, startUpMs).map(explained),
         odd,
       }
     }),
@@ -139,14 +142,15 @@ function locationsOf(view: ScenarioView, { probe, kind }: Protocol, endpoint: En
   return [...new Set([...sourcesOf(view, probe, 'from'), ...client])]
 }
 
-/**
- * A command's fastest run before the first fault is its start-up cost, which is not the cluster's response time. A
- * failure keeps its real end, because a fault that began while the command was starting may have caused it.
- */
-function withoutStartUp(readings: ProbeReading<Served>[], faultT: number): ProbeReading<Served>[] {
+/** A command's fastest run before the first fault is its start-up cost, which is not the cluster's response time. */
+function startUpMsOf(readings: ProbeReading<Served>[], faultT: number): number {
   const healthy = readings.filter(({ t, value }) => value?.ok && t < faultT)
-  if (healthy.length === 0) return readings
-  const startUpMs = Math.min(...healthy.map(({ t, end }) => end - t))
+  return healthy.length === 0 ? 0 : Math.min(...healthy.map(({ t, end }) => end - t))
+}
+
+/** A failure keeps its real end, because a fault that began while the command was starting may have caused it. */
+function withoutStartUp(readings: ProbeReading<Served>[], startUpMs: number): ProbeReading<Served>[] {
+  if (startUpMs === 0) return readings
   return readings.map(reading =>
     reading.value?.ok ? { ...reading, end: Math.max(reading.t, reading.end - startUpMs) } : reading,
   )

@@ -14,12 +14,12 @@ import {
 } from './interruption-groups.ts'
 import { nodesOf } from './evidence.ts'
 import { sinceFault } from './faults.ts'
-import { finding, tooLate, violation, type Finding } from './findings.ts'
+import { finding, gap, tooLate, violation, type Finding } from './findings.ts'
 import { latencyOf } from './latency.ts'
 import { phaseAt, timelineOf, windowsOf } from './phases.ts'
 import { isLikeNodeLoss, whileServiceIsReplaced } from './replaced-services.ts'
 import { fromTo } from './format.ts'
-import { againstBaseline, deadBackendShare, exceeds } from './shares.ts'
+import { againstBaseline, deadBackendShare, exceeds, fewestFailures } from './shares.ts'
 import { during } from './sorted.ts'
 import { outlastsPacketLoss, isRefused, isTotal, medianMs, type Interruption, type Stream } from './streams.ts'
 import { outagesOfTransitions, whileRequestsFailed } from './expected-outages.ts'
@@ -100,8 +100,8 @@ function failuresOf(view: ScenarioView, stream: Stream): Partial<ServiceFindings
     ...[...byPhase].flatMap(([isOver, interruptions]) =>
       compared(view, stream, interruptions, isOver ? recovered : degraded, early),
     ),
+    ...(stream.picksNodes ? beyondFaultedNodes(view, stream) : []),
     {
-      broken: stream.picksNodes ? beyondFaultedNodes(view, stream) : [],
       missing: lacksLaterSuccess ? [finding(`${stream.name} was not seen to succeed after the faults`)] : [],
       tolerated: [
         outages.length > 0 && oneInterruption,
@@ -158,16 +158,25 @@ function compared(
   })
 }
 
-/** Clients spread their attempts unevenly, so the faulted nodes may always account for half of them. */
-function beyondFaultedNodes(view: ScenarioView, stream: Stream): Finding[] {
+/**
+ * Clients spread their attempts unevenly, so the faulted nodes may account for half of them. That would hide a whole
+ * shard, whose refusals look the same. So with shards, a smaller share is unknown.
+ */
+function beyondFaultedNodes(view: ScenarioView, stream: Stream): Partial<ServiceFindings>[] {
+  const hasShards = stream.endpoints.hasShards?.(view) === true
   const ofShards = new Set(shardOutagesOf(view, stream).flatMap(({ interruptions }) => interruptions))
-  return windowsOf(view, ['failed-over', 'rejoining']).flatMap(({ from, to }) => {
+  return windowsOf(view, ['failed-over', 'rejoining']).map(({ from, to }) => {
     const interruptions = stream.failures.filter(
       one => one.from >= from && one.from <= to && !ofShards.has(one) && isOnFaultedNode(view, stream, one),
     )
     const share = { failed: countOf(interruptions), attempts: during({ from, to }, stream.attempts).length }
     const faulted = faultedNodesIn(view, { from, to: from }).length / nodesOf(view).length
-    return exceeds(share, Math.max(0.5, faulted)) ? failure(view, stream, interruptions, share) : []
+    if (exceeds(share, hasShards ? faulted : Math.max(0.5, faulted)))
+      return { broken: [failure(view, stream, interruptions, share)] }
+    if (!hasShards || share.failed < fewestFailures) return {}
+    const { parts, at } = failure(view, stream, interruptions, share)
+    const why = `a shard may have refused clients, or they may have tried a faulted node: ${parts?.observed}`
+    return { missing: [gap('next-node', why, ...at)] }
   })
 }
 

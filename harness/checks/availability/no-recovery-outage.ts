@@ -14,6 +14,7 @@ import {
 import { partialOutagesOf, describeGroup } from '../analysis/interruption-groups.ts'
 import { ended, faultsOf, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
+import { onsetOf } from '../analysis/in-flight.ts'
 import { gapLimitOf } from '../analysis/no-outage.ts'
 import { phaseAt } from '../analysis/phases.ts'
 import { watchedTooBriefly } from '../analysis/recovery.ts'
@@ -178,7 +179,7 @@ function interruptedReads(view: ScenarioView, stream: Stream): RecoveryInterrupt
       to: one.before,
       provenMs: one.provenMs,
       mostMs: one.mostMs,
-      causedBy: (one.failed?.first ?? one.before) + skewMs,
+      causedBy: onsetOf(one, faultsOf(view)) + skewMs,
       describe: () => describeInterruption(one),
       isRefused: refused.has(one),
       isUnsampled: !one.failed,

@@ -64,7 +64,7 @@ export const faultedNode: Tolerance = {
   name: 'faulted-node',
   allows:
     'failures on a faulted node until it has recovered: at its own endpoint, ' +
-    'and for up to half of the operations of a client that picks nodes itself',
+    'and, without shards, for up to half of the operations of a client that picks nodes itself',
   reason: 'A node that is down, partitioned or rejoining cannot serve. The other nodes are judged as usual.',
 }
 

@@ -6,6 +6,7 @@ import { message } from '../../../message.ts'
 import { withoutQuorum } from '../quorum/outages.ts'
 import { notedServicesOf } from '../topology/members.ts'
 import { shardFailoversIn } from '../topology/shard-failovers.ts'
+import { shardsIn } from '../topology/shard-members.ts'
 import { records } from '../writes.ts'
 
 /** The longest gap between samples: ten missed connection attempts, and ten missed requests. In ms. */
@@ -52,5 +53,6 @@ export const endpoints: EndpointAnalysis = {
     { nodesNeedEachOther: true, usersClients: true },
   ),
   writes: records,
+  hasShards: view => shardsIn(view).length > 1,
   shardFailoversIn: memoized(view => shardFailoversIn(view, endpoints.silencesOf(view))),
 }

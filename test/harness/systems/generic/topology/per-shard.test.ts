@@ -52,7 +52,7 @@ function viewOf(...events: Events): ScenarioView {
     ...generic.noted?.(target),
   }
   const clock = { monotonicNs: '0', utc: '2026-01-01T00:00:00.000Z' }
-  const bounds = { convergenceMs: 30_000, outageMs: 20_000, writeStallMs: 5000, loadPerSecond: 1 }
+  const bounds = { convergenceMs: 30_000, outageMs: 20_000, writeStallMs: 5000, recoveryGapMs: 1500, loadPerSecond: 1 }
   const history: HistoryEvent[] = [
     { t: 0, type: 'run', run: 'r', target: noted, bounds, seed: 1, clock },
     ...hit(10, 40, 'b1'),
@@ -113,6 +113,31 @@ describe('outages', () => {
     expect(judged('no-sporadic-write-errors', probes, load(ofShard))).toMatch(/^pass/)
     const twice = load((t, index) => ofShard(t, index) || (t > 28 && t < 34))
     expect(judged('no-sporadic-write-errors', probes, twice)).toMatch(/^fail/)
+  })
+
+  test.for([
+    ['none fails', () => false, /^pass/],
+    ['those of its shard fail', (index: number) => index % 2 === 0, /^fail/],
+    ["one node's share fails", (index: number) => index % 5 === 0, /^unknown: a shard may have refused/],
+  ] as const)('the writes while a standby is lost: %s', ([, fails, expected]) => {
+    const attempts = load((t, index) => t > 60 && t < 80 && fails(index))
+    expect(judged('no-sporadic-write-errors', probes, hit(60, 80, 'a2'), attempts)).toMatch(expected)
+  })
+
+  test.for([
+    ['is in flight at the next fault', { tookMs: 5000, nextFault: 60.8 }, 'pass', 'a1'],
+    ['is overdue by then', { tookMs: 5000, nextFault: 61.2 }, 'fail', undefined],
+    ['has failed by then', { tookMs: 300, nextFault: 60.8 }, 'fail', undefined],
+  ] as const)('an outage whose first request %s', ([, { tookMs, nextFault }, verdict, node]) => {
+    const twice = probes.map(one =>
+      one.probe === 'kv@a-command' && one.t >= 60_000 && one.t < 66_000
+        ? { ...one, value: undefined, error: 'timeout', tookMs }
+        : one,
+    )
+    const events = [twice, hit(nextFault, 70, 'a1')]
+    expect(judged('no-recovery-outage', ...events).split(':')[0]).toBe(verdict)
+    const measures = checkOf(genericChecks, storedId('check', 'outage-within-limit')).measure?.(viewOf(...events))
+    expect(measures?.outages?.find(({ ms }) => ms === 6000)?.node).toBe(node)
   })
 })
 
