@@ -3,7 +3,7 @@ import { quote } from '../../access.ts'
 import { untilExit, type CommandExit, type CommandLimits } from '../../host/commands.ts'
 import type { ContainerAccess } from '../../target/target.ts'
 import { messageOf } from '../../text/error-text.ts'
-import { withEnvAsInput } from '../../user-environment.ts'
+import { exporting } from '../../user-environment.ts'
 import type { Channel, Transport } from '../transport.ts'
 import { ContainerTransport } from './transport.ts'
 
@@ -31,16 +31,18 @@ export function disconnectClient({ id }: ContainerAccess): void {
 
 /** The command's process group is killed when its input closes: at a timeout, and if Haywire dies. */
 async function runOver(transport: Transport, command: string, { env, ...limits }: Options): Promise<CommandExit> {
-  const [script, { stdin }] = withEnvAsInput(
-    limits.pipes
-      ? `{ cat; kill -KILL 0; } | { sh -c ${quote(command)}; kill -KILL 0; }`
-      : `exec 3<&0; { read -r _ <&3; kill -KILL 0; } >/dev/null 2>&1 &
-sh -c ${quote(command)} </dev/null 3<&-; code=$?; kill $!; exit $code`,
-    { userEnv: env },
-  )
+  const stdin = exporting(env)
+  // `read` takes a system call for each byte, which costs more than most commands. GNU's `head` leaves the rest unread.
+  const readEnv = `haywire_env=$(head -c ${Buffer.byteLength(stdin)}); eval "\${haywire_env:-exit 125}"`
+  const script = limits.pipes
+    ? `{ cat; kill -KILL 0; } | { sh -c ${quote(command)}; kill -KILL 0; }`
+    : `exec 3<&0; { read -r _ <&3; kill -KILL 0; } >/dev/null 2>&1 &
+sh -c ${quote(command)} </dev/null 3<&-; code=$?; kill $!; exit $code`
   let channel: Channel
   try {
-    channel = await transport.channel(script, { signal: limits.signal ?? new AbortController().signal })
+    channel = await transport.channel(`${readEnv}\n${script}`, {
+      signal: limits.signal ?? new AbortController().signal,
+    })
   } catch (error) {
     return { code: null, stdout: '', printed: '', cutShort: messageOf(error) }
   }
