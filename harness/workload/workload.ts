@@ -306,7 +306,7 @@ export class Workload {
     return { acknowledged: acknowledged.length, missing: acknowledged.filter(name => !listed.has(name)) }
   }
 
-  /** Nothing is sent unless the clients run. A record that is lost does not count as data loss. */
+  /** Nothing is sent unless the clients run. */
   readonly writeTo: WriteTo = async (node, limitMs) => {
     const { signal } = this.#over
     if (!this.#writer.createAt || this.#running.length === 0 || signal.aborted) return false
@@ -320,7 +320,7 @@ export class Workload {
       value: name,
       ...(node && { node }),
     }
-    this.#history.append({ ...operation, phase: 'invoke' })
+    this.#history.append({ ...operation, phase: 'invoke', ...(content && { content }) })
     const answered = this.#writer.createAt(node, { name, content }, { limitMs, signal }).then(answer => {
       this.#history.append({ ...operation, ...answer })
       return answer.phase === 'ok'

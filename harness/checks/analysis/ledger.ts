@@ -125,7 +125,9 @@ export function ledgerOf(view: ScenarioView, { create: operation, read: readBack
   const operations = allOperationsOf(view)
   const invalid: Finding[] = []
   const made = new Map<string, LedgerEntry>()
-  const attempts = operations.filter(({ f }) => f === operation)
+  // A deposed primary is expected to refuse the writes that are sent to it, but what it acknowledges counts.
+  const direct = directWritesOf(view).filter(({ outcome }) => outcome === 'ok')
+  const attempts = [...operations.filter(({ f }) => f === operation), ...direct].sort((a, b) => a.invoked - b.invoked)
   for (const create of attempts) {
     const name = nameOf(create.value)
     if (name === undefined) {

@@ -151,7 +151,8 @@ export class ModelCluster {
     const node = at === undefined ? undefined : this.#node(at)
     if (!node) return this.#reply(false)
     if (this.#membership.commits(node) && this.#membership.isServing) return this.write(name, text)
-    // The node drops this record when it rejoins.
+    if (this.#membership.commits(node)) this.#records.set(name, text)
+    // With the defect, the node drops this record when it rejoins.
     const isAcknowledged = this.#membership.commits(node) || this.#defect.shows('commits-alone', node)
     const blocks = !isAcknowledged && node === this.#membership.stale && this.#case.claims === 'blocking'
     return blocks || !this.isReachable(node.name) ? { ok: false, tookMs: Infinity } : this.#reply(isAcknowledged)

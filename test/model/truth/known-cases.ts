@@ -13,6 +13,14 @@ export const knownCases: Record<string, Case> = {
   'a third of the writes stay slow after recovery': plainCase('any/primary-power-loss', {
     defect: { kind: 'slow-writes', phase: 'recovered', afterMs: 0 },
   }),
+  'a write that was sent to the partitioned primary is acknowledged, and then lost': plainCase(
+    'any/primary-partitioned',
+    {
+      claims: 'read-only-successor',
+      guarantees: ['no-automatic-failback'],
+      defect: { kind: 'loses-a-write', phase: 'degraded', afterMs: 0 },
+    },
+  ),
   'a killed service causes no failover': plainCase('any/primary-services-killed', {
     topology: 'pair',
     defect: neverFailsOver,

@@ -8,9 +8,14 @@ import { confirmationMs } from './promises.ts'
 
 /** The tolerance `standby-reconnects`. */
 const reconnectMs = 15_000
+/** A stale claim may begin this long after its node's return. */
+const returnMs = 15_000
 
 /** Undefined if Haywire claims to find the defect. docs/internals/benchmarks.md lists each reason. */
-export function whyUnclaimed({ kind, phase }: Defect, given: Case, { scope, cluster }: Simulated): string | undefined {
+export function whyUnclaimed(defect: Defect, given: Case, { scope, cluster }: Simulated): string | undefined {
+  const { kind, phase } = defect
+  if (isStaleClaim(defect, given, cluster.opportunities))
+    return 'a deposed primary claims the role as it returns, and commits nothing'
   if (phase === 'recovered') return undefined
   // For clients that pick nodes, it takes ten failures in a row to make an outage (docs/reference/outages.md).
   const leastOutageMs = given.endpoints === 'per-node' ? 5500 : 1500
@@ -34,6 +39,13 @@ export function whyUnclaimed({ kind, phase }: Defect, given: Case, { scope, clus
   if (kind === 'promotes-itself-in-partition' && given.topology === 'active-active')
     return 'Haywire cannot tell whether a bond carries the votes'
   return undefined
+}
+
+/** docs/reference/failover-rules.md, "Two nodes that claim the role". */
+function isStaleClaim({ kind, phase, afterMs }: Defect, given: Case, all: readonly Opportunity[]): boolean {
+  const sinceReturnMs = afterMs + (phase === 'recovered' ? given.timing.rejoinMs : 0)
+  if (kind !== 'second-primary' || given.limits.leaderOverlap !== undefined || sinceReturnMs > returnMs) return false
+  return all.every(({ node, episode }) => node === episode.formerLeader && episode.harmed.has(node))
 }
 
 function followsLostService({ episode: { firstHarm, harmed, formerLeader } }: Opportunity): boolean {
