@@ -31,6 +31,9 @@ export const writeResolutionMs = 1500
 /** Each follows an acknowledged write. The first may fail only because the cluster has just stopped serving. */
 export const controlWrites = 2
 
+/** Refusals show that a node cannot commit if they would otherwise be less likely than this. */
+const leastChance = 0.01
+
 const aimingEdit =
   'make `write` connect to `$HAYWIRE_ADDRESSES` and to no other node (in a module, add `connectToNode`)'
 
@@ -100,10 +103,23 @@ export function abilityOf(view: ScenarioView, rivals: Rivals, writes: Writes): A
     to: completed + writeResolutionMs,
   }))
   if (isolated) return unreached
+  const sinceItsFirst = sentTo(successor).slice(beforeItsFirst.length)
+  if (mayFailByChance(afterItsLast, sinceItsFirst)) {
+    const why = `${successor} refused writes too, so the ${afterItsLast.length} that failed on ${old} prove nothing`
+    return { kind: 'only-claims', why, edit: 'make `write` choose a key of the node if it is given only one' }
+  }
   const [gap] = without({ from, to: Math.max(to, from + 1) }, unable)
   return gap
     ? { kind: 'only-claims', why: `no write shows whether ${old} could commit ${fromTo(gap.from, gap.to)}` }
     : { kind: 'one-commits', ofOld: afterItsLast }
+}
+
+/** A shard's primary also refuses the keys of other shards. A write that has to wait was not refused for its key. */
+function mayFailByChance(ofOld: Operation[], ofSuccessor: Operation[]): boolean {
+  const isRefused = ({ outcome, invoked, completed }: Operation): boolean =>
+    outcome !== 'ok' && completed - invoked <= writeResolutionMs
+  const share = ofSuccessor.filter(isRefused).length / ofSuccessor.length
+  return share > 0 && ofOld.every(isRefused) && share ** ofOld.length > leastChance
 }
 
 /** Whether a final read-back lists all these records. */
