@@ -15,11 +15,12 @@ const limitS = 30
 export function readings(target: GenericTarget): Reading<GenericTarget>[] {
   return (['holds', 'whole'] as const).flatMap(key =>
     dataNodesOf(target.nodes).flatMap(({ name: node }) => {
-      const command = questionsFor(target, node).find(question => question.key === key)?.command
+      const { command, service } = questionsFor(target, node).find(question => question.key === key) ?? {}
+      const section = service === undefined ? 'onNodes' : `services.${service}`
       if (command === undefined) return []
       return {
         name: `${key}-command`,
-        called: `the command \`onNodes.${statusCommandKeys[key]}\``,
+        called: `the command \`${section}.${statusCommandKeys[key]}\``,
         source: 'the target file',
         node,
         read: (reader: Reader<GenericTarget>) =>

@@ -51,9 +51,7 @@ export const generic = systemWith<GenericDriver, GenericTarget>({
   noted: target => ({ doors: notedEndpoints(target), ...merged(feature => feature.noted?.(target)) }),
   observers: parts => features.flatMap(feature => feature.observers?.(parts) ?? []),
   described: ({ nodes, doors: endpoints }) =>
-    `${nodes.length} nodes, ${Object.values(endpoints)
-      .map(one => sayEndpoint(one, nodes))
-      .join(', ')}`,
+    `${nodes.length} nodes, ${[...new Set(Object.values(endpoints).map(one => sayEndpoint(one, nodes)))].join(', ')}`,
   plannedCommands,
   warnings: (target, needs) => (needs.includes('packet-filter') ? leaderOverlapWarnings(target) : []),
   mayFence: true,

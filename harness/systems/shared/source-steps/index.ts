@@ -113,7 +113,7 @@ export class Steps implements SourceSteps {
       typeof written === 'string'
         ? message('step.named-check', 'check {name}', { name: written })
         : this.#called(reader)
-    const title = options.title ?? titleOn(what, reader.source.on)
+    const title = options.title ?? titleOn(what, reader.source.on, reader.service)
     const look = (signal: AbortSignal): ReturnType<StepReader['look']> => reader.look(signal)
     if (sinceIn(options)) return this.#time(title, reader, options, { look })
     if (within !== undefined)
@@ -128,7 +128,7 @@ export class Steps implements SourceSteps {
     const reader = this.#reader('read', confidentialIf(isToken, written), options, 'primary')
     const what = message('step.remember', 'remember {name}', { name })
     let value: Value | undefined
-    await this.#expect(options.title ?? titleOn(what, reader.source.on), reader, {
+    await this.#expect(options.title ?? titleOn(what, reader.source.on, reader.service), reader, {
       expected: message('reason.a-value', 'a value to compare later'),
       acts: true,
       ...(within !== undefined && { within }),
@@ -164,7 +164,7 @@ export class Steps implements SourceSteps {
       throw new TypeError('`confidential` must be the same in both sources of a comparison')
     const value = earlier.value ? quotedLines(earlier.value.lines) : remembered.text
     const what = message('step.compare', 'compare {name}', { name: remembered.name })
-    const title = options.title ?? titleOn(what, reader.source.on)
+    const title = options.title ?? titleOn(what, reader.source.on, reader.service)
     // The remembered value may be a secret by now. Equal lines must still be masked alike.
     const asBefore = { source: reader.source, redacted: earlier.reader.redacted }
     const comparison = {
@@ -245,7 +245,7 @@ export class Steps implements SourceSteps {
     const on = place.node ? [place.node.name] : reader.source.on
     const attempt = action.attemptAt(place)
     const act = (): Promise<void> =>
-      this.#expect(options.title ?? titleOn(this.#called(reader), on), reader, {
+      this.#expect(options.title ?? titleOn(this.#called(reader), on, reader.service), reader, {
         ...(prove && { expected: expectedOf(prove.reader) }),
         acts: true,
         action: { name: runAction, on: String(on ?? '') },
@@ -422,7 +422,9 @@ export class Steps implements SourceSteps {
       ...own,
     })
     const preposition = source.command === undefined ? 'for' : 'on'
-    const where = source.on ? `${preposition} ${sayOn(source.on)}${source.clientCommand ? ',' : ':'} ` : ''
+    const where = source.on
+      ? `${preposition} ${sayOn(source.on, reader.service)}${source.clientCommand ? ',' : ':'} `
+      : ''
     const { undo, proof } = own.recorded?.change ?? {}
     const unproven = proof === undefined ? 'unproven, because the step has no `prove`. ' : ''
     story.wouldRun(where + saySource(source), {
@@ -457,8 +459,10 @@ function sinceIn(options: object): Since | undefined {
   return (options as { since?: Since }).since
 }
 
-function titleOn(what: string, on: On | undefined): string {
-  return on ? message('step.on-nodes', '{step} on {nodes}', { step: nested(what), nodes: nested(sayOn(on)) }) : what
+function titleOn(what: string, on: On | undefined, service: string | undefined): string {
+  return on
+    ? message('step.on-nodes', '{step} on {nodes}', { step: nested(what), nodes: nested(sayOn(on, service)) })
+    : what
 }
 
 export function variableOf(kind: string, name: string): string {

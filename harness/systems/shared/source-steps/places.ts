@@ -1,6 +1,6 @@
 // Reads a step's `on`, and says it in words.
 import { nameOf } from '../../../cluster.ts'
-import { message } from '../../../message.ts'
+import { message, nested } from '../../../message.ts'
 import { nodeOf } from '../../../own-commands.ts'
 import type { SourceOptions } from '../../../scenario/source-steps.ts'
 import type { Target, TargetNode } from '../../../target/target.ts'
@@ -26,7 +26,9 @@ export function machineNamed(name: string, target: Target): TargetNode {
   throw new TypeError(`there is no node ${JSON.stringify(name)}. Use one of: ${known}`)
 }
 
-export function sayOn(on: On): string {
+export function sayOn(on: On, service?: string): string {
+  if (service && (on === 'primary' || on === 'standbys'))
+    return message('step.on-role-of', '{role} of {service}', { role: nested(sayOn(on)), service })
   if (on === 'primary') return message('step.on-the-primary', 'the primary')
   if (on === 'standbys') return message('step.on-each-standby', 'each standby')
   return on === 'all' ? message('step.on-each-node', 'each node') : on.join(', ')
