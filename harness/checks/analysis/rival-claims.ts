@@ -6,6 +6,7 @@ import { ended, healBegan, isPartition, returnedAt, type FaultTimeline } from '.
 import { faultsAndFencingsOf } from './fencings.ts'
 import { fromTo } from './format.ts'
 import { noticeMs } from './health.ts'
+import { serviceKeptBy } from './kept-services.ts'
 import { directWritesOf, ledgerOf, type Operation } from './ledger.ts'
 import { answersIn, wasPrimary, type Overlap, type RoleSamples } from './roles.ts'
 import { addressHeldByBoth } from './shared-addresses.ts'
@@ -85,6 +86,12 @@ export function abilityOf(view: ScenarioView, rivals: Rivals, writes: Writes): A
       : firstOfSuccessor.invoked <= lastOfOld.completed
     const isCertain = ({ completed }: Operation): boolean =>
       completed <= to || (fault !== undefined && isPartition(fault) && completed < healBegan(fault))
+    const kept = isAtOnce ? serviceKeptBy(view, old, rivals) : undefined
+    // Only a lost record shows that a write was for the disputed service.
+    const mayBeStored = (): boolean =>
+      ledgerOf(view, writes).reads.length === 0 || areStored(view, [...ofOld, ...ofSuccessor], writes)
+    if (kept !== undefined && mayBeStored())
+      return { kind: 'only-claims', why: `${old} may have acknowledged its writes as the primary of ${kept}` }
     if (isAtOnce && areStored(view, [...ofOld, ...ofSuccessor], writes)) {
       const why = 'writes to both were acknowledged, but none was lost, so `write` may have found the primary by itself'
       return { kind: 'only-claims', why, edit: aimingEdit }

@@ -34,7 +34,7 @@ export function staleClaimNotes(claims: JudgedClaim[]): string[] {
     if (longest?.ability.kind !== 'one-commits') return []
     return (
       `${old} still claimed to be primary for ${sayMs(longest.to - longest.from)} beside ${longest.successor}, ` +
-      'but only one of them could commit (to require that it steps down, set `limits.leaderOverlap`)'
+      'but only one of them acknowledged writes (to require that it steps down, set `limits.leaderOverlap`)'
     )
   })
 }

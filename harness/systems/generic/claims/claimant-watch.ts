@@ -13,6 +13,7 @@ import { holdsService, type NodeWord } from '../on-nodes.ts'
 import { sharedEndpointsOf } from '../registers/places.ts'
 import { paces } from '../sampler/pace.ts'
 import type { GenericTarget } from '../target.ts'
+import { shardsOf } from '../topology/shard-members.ts'
 import { DirectWrites } from './direct-writes.ts'
 import { localAddressesOf } from './local-addresses.ts'
 
@@ -44,7 +45,7 @@ export class ClaimantWatch implements Observer {
     this.#parts = parts
     // With fencing, two claims fail whatever the nodes commit, and writes to both would only make the repair harder.
     const writeTo = fences(parts.access.target) ? undefined : parts.writeTo
-    this.#writes = writeTo && new DirectWrites(writeTo, parts.history.clock)
+    this.#writes = writeTo && new DirectWrites(writeTo, parts.history.clock, shardsOf(parts.access.target).length)
     const { services } = parts.access.target
     for (const service of services ? Object.keys(services) : [undefined]) this.#claims.set(service, new Map())
   }

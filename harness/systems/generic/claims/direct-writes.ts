@@ -22,11 +22,13 @@ interface Turn {
 export class DirectWrites {
   readonly #writeTo: WriteTo
   readonly #clock: RunClock
+  readonly #shards: number
   readonly #turns = new Map<string, Turn>()
   readonly #control = { sent: 0, dueAt: 0, wasAcknowledged: false }
   #alternations: { count: number; last?: string } = { count: 0 }
 
-  constructor(writeTo: WriteTo, clock: RunClock) {
+  constructor(writeTo: WriteTo, clock: RunClock, shards: number) {
+    this.#shards = shards
     this.#writeTo = writeTo
     this.#clock = clock
   }
@@ -39,7 +41,7 @@ export class DirectWrites {
     for (const node of doubted) void this.#write(node, { isExample: false })
     for (const node of this.#turns.size > 0 ? intact : []) {
       const { examples: sent = 0, hasAcknowledged = false } = this.#turns.get(node) ?? {}
-      if (sent < examples.most && (!hasAcknowledged || this.#control.sent < controlWrites))
+      if (sent < examples.most * this.#shards && (!hasAcknowledged || this.#control.sent < controlWrites))
         void this.#write(node, { isExample: true })
     }
   }
@@ -51,8 +53,11 @@ export class DirectWrites {
     this.#turns.set(node, { ...turn, dueAt: Infinity })
     const isAcknowledged = await this.#writeTo(node, turn.timeoutMs)
     const t = now(this.#clock)
+    // A node may refuse the keys of other shards, so it takes more writes to meet one of its own.
+    const retryMs = isExample ? examples.restAfterFailureMs : restMs
+    const restAfterFailureMs = Math.min(retryMs, Math.max(retryMs / this.#shards, 2 * (t - began)))
     this.#turns.set(node, {
-      dueAt: t + (isExample && !isAcknowledged ? examples.restAfterFailureMs : restMs),
+      dueAt: t + (isAcknowledged ? restMs : restAfterFailureMs),
       // A write that is given up may keep its connection on the server, so the next one waits twice as long.
       timeoutMs: t - began >= turn.timeoutMs ? 2 * turn.timeoutMs : turn.timeoutMs,
       examples: turn.examples + Number(isExample),

@@ -45,6 +45,11 @@ const working = [each('n2', 'ok', 14.5, 52), control]
 const refusing = [...working, each('n1', 'fail', 10.5, 52)]
 const ownsKeys = (oneIn: number): HistoryEvent[] =>
   Array.from({ length: 75 }, (_, index) => direct('n2', index % oneIn ? 'fail' : 'ok', 14.5 + index / 2)).flat()
+const keepsService = [
+  direct('n1', 'ok', 30.2),
+  [sample(20, 'word', { holds: true, services: { a: true, b: true } }, { node: 'n1' })],
+  [sample(20, 'word', { holds: true, services: { a: true, b: false } }, { node: 'n2' })],
+]
 const restarted: Primaries = {
   faults: [['off', 'n1', 10, 50]],
   primary: {
@@ -107,6 +112,8 @@ test.each<[string, Primaries, string]>([
   ],
   ['seems to commit, but no record is lost', stale([...refusing, direct('n1', 'ok', 30.2), readBack(30.2)]), 'unknown'],
   ['commits a record that is lost', stale([...refusing, direct('n1', 'ok', 30.2), readBack()]), 'fail'],
+  ['commits, but keeps another service', stale([...refusing, ...keepsService]), 'unknown'],
+  ['keeps another service, and a record is lost', stale([...refusing, ...keepsService, readBack()]), 'fail'],
   ['shares only a bridge address', stale([...refusing, [holding(20, 'n1'), holding(20, 'n2', '10.0.0.9')]]), 'pass'],
   [
     'shares an address that it later gives up',
