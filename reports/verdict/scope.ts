@@ -252,7 +252,7 @@ function withSparedProxies(combined: Scope, [first, ...others]: Scope[]): Scope 
     first?.sparedProxies?.filter(node => others.every(one => one.sparedProxies?.includes(node))) ?? []
   if (sparedProxies.length === 0) return combined
   const caveat = `no fault hit these proxies, so their loss was not tested: ${sparedProxies.join(', ')}`
-  return { ...combined, sparedProxies, caveats: [...combined.caveats, caveat] }
+  return { ...combined, sparedProxies, caveats: [caveat, ...combined.caveats] }
 }
 
 /** The scenario's custom checks, and those of the system that this history is about. */

@@ -54,7 +54,8 @@ export interface EndpointAnalysis {
   writes?: Writes
   /** If the writes are spread over shards: when one of them had lost its primary. */
   shardFailoversIn?(view: ScenarioView): ShardFailover[]
-  hasShards?(view: ScenarioView): boolean
+  /** Over how many shards the writes are spread; default: 1. */
+  shardCountIn?(view: ScenarioView): number
 }
 
 /** The writes that fail in this time are one outage, that of `service`, although those to other shards succeed. */

@@ -163,7 +163,7 @@ function compared(
  * shard, whose refusals look the same. So with shards, a smaller share is unknown.
  */
 function beyondFaultedNodes(view: ScenarioView, stream: Stream): Partial<ServiceFindings>[] {
-  const hasShards = stream.endpoints.hasShards?.(view) === true
+  const hasShards = (stream.endpoints.shardCountIn?.(view) ?? 1) > 1
   const ofShards = new Set(shardOutagesOf(view, stream).flatMap(({ interruptions }) => interruptions))
   return windowsOf(view, ['failed-over', 'rejoining']).map(({ from, to }) => {
     const interruptions = stream.failures.filter(

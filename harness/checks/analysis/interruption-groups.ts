@@ -5,7 +5,7 @@ import { isBadLuck, isOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { backendsOf } from '../tolerances/lost-backend.ts'
 import { settlesMs } from '../tolerances/outages.ts'
 import { ended, faultsOf, healBegan, isKillOrHang } from './faults.ts'
-import { againstBaseline, fewestFailures, normalAfter } from './shares.ts'
+import { againstBaseline, fewestFailures, normalAfter, normalAfterAmong } from './shares.ts'
 import { tooLate, violation, type Finding } from './findings.ts'
 import { fromTo, type AppliedLimit } from './format.ts'
 import { during } from './sorted.ts'
@@ -57,7 +57,10 @@ export function shardOutagesOf(view: ScenarioView, stream: Stream): Interruption
   return [...byFailover].flatMap(([failover, later]) => {
     // A new primary that keeps refusing writes has not ended the outage.
     const goesOn = (one: Interruption, last: Interruption | undefined): boolean =>
-      last !== undefined && isRefused(one) && !isTotal(one) && !isNormalIn(stream, { from: last.to, to: one.from })
+      last !== undefined &&
+      isRefused(one) &&
+      !isTotal(one) &&
+      !isShardServedIn(view, stream, { from: last.to, to: one.from })
     const end = later.findIndex((one, index) => one.from > (failover?.to ?? 0) && !goesOn(one, later[index - 1]))
     const interruptions = end < 0 ? later : later.slice(0, end)
     if (!failover || interruptions.length === 0) return []
@@ -121,10 +124,20 @@ export function isInFlaps(view: ScenarioView, { from, to }: TimeWindow): boolean
 }
 
 /** Whether a time without failures is long enough to show that their share is back at the baseline. */
-export function isNormalIn({ attempts, baseline }: Stream, window: TimeWindow): boolean {
+export function isNormalIn({ attempts, baseline }: Stream, window: TimeWindow, successes = normalAfter): boolean {
   const usual = shareOf(baseline)
-  const needed = Math.min(normalAfter, usual.failed > 0 ? usual.attempts / usual.failed : Infinity)
+  const needed = Math.min(successes, usual.failed > 0 ? usual.attempts / usual.failed : Infinity)
   return window.to - window.from > settlesMs && during(window, attempts).length > needed
+}
+
+/** The same for one shard, which only a few of the attempts meet. What fails after a heal may have another cause. */
+export function isShardServedIn(view: ScenarioView, stream: Stream, window: TimeWindow): boolean {
+  const hasHeal = faultsOf(view).some(fault => window.from < healBegan(fault) && healBegan(fault) <= window.to)
+  return isNormalIn(
+    stream,
+    window,
+    hasHeal ? normalAfter : normalAfterAmong(stream.endpoints.shardCountIn?.(view) ?? 1),
+  )
 }
 
 export function shareOf(attempts: Attempt[]): Share {

@@ -7,6 +7,11 @@ export const fewestFailures = 3
 /** If one backend of three is dead, this many successes in a row happen by chance once in 3,000 tries. */
 export const normalAfter = 20
 
+/** The same for one of this many shards. */
+export function normalAfterAmong(shards: number): number {
+  return shards > 3 ? Math.ceil((normalAfter * Math.log(2 / 3)) / Math.log(1 - 1 / shards)) : normalAfter
+}
+
 /** One dead backend of up to ten fails this share of the requests, which is far more than a network loses. */
 export const deadBackendShare = 0.1
 

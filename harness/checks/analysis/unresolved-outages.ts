@@ -7,7 +7,7 @@ import { sayMs } from '../../time/duration.ts'
 import { briefFault, settlesMs, briefFaultMs } from '../tolerances/outages.ts'
 import { couldHaveServed, lastingFaultsOf, wasBrief } from './ability-to-serve.ts'
 import type { EndpointAnalysis } from './availability.ts'
-import { isNormalIn, partialOutagesOf } from './interruption-groups.ts'
+import { isNormalIn, isShardServedIn, partialOutagesOf } from './interruption-groups.ts'
 import { evidenceOf } from './evidence.ts'
 import { ended, healBegan, describeFault, type FaultTimeline, isReboot } from './faults.ts'
 import { finding, gap, violation, type Finding, type Findings } from './findings.ts'
@@ -68,12 +68,13 @@ export function writeOutagesOf(stalls: Stalls, head: Pick<ClientOutage, 'seenBy'
 
 /** A partial outage ends only when attempts have succeeded for a while. */
 export function partialOutagesIn(view: ScenarioView, stream: Stream, limit: string): ClientOutage[] {
-  return partialOutagesOf(view, stream).map(({ from, to, interruptions }) => {
+  return partialOutagesOf(view, stream).map(({ from, to, interruptions, service }) => {
     // A timeout is recorded later than the successes that began after it.
     const lagMs = interruptions
       .flatMap(({ attempts }) => attempts)
       .reduce((most, { t, end }) => Math.max(most, end - t), 0)
-    const isOpen = !isNormalIn(stream, { from: to, to: evidenceOf(view).last - lagMs })
+    const since = { from: to, to: evidenceOf(view).last - lagMs }
+    const isOpen = !(service === undefined ? isNormalIn(stream, since) : isShardServedIn(view, stream, since))
     return { from, to: to + settlesMs, seenBy: stream.name, limit, errorMs: 0, isOpen }
   })
 }

@@ -53,6 +53,6 @@ export const endpoints: EndpointAnalysis = {
     { nodesNeedEachOther: true, usersClients: true },
   ),
   writes: records,
-  hasShards: view => shardsIn(view).length > 1,
+  shardCountIn: view => shardsIn(view).length,
   shardFailoversIn: memoized(view => shardFailoversIn(view, endpoints.silencesOf(view))),
 }

@@ -63,14 +63,15 @@ export class ClaimantWatch implements Observer {
   #look(): void {
     this.#followFaults()
     const byService = [...this.#claims].map(([service, claims]) => this.#update(service, claims))
-    const rivals = [...new Set(byService.flatMap(rivalsAmong))]
-    this.#readAddresses(rivals)
+    const rivals = byService.map(rivalsAmong)
+    this.#readAddresses([...new Set(rivals.flat())])
     const claimants = byService.flat().map(({ node }) => node)
     // An overlap may be over before it has been reported, so a partitioned primary is asked from the start.
     const partitioned = claimants.filter(node => this.#known.asksEarly && this.#has(node, 'cut-apart'))
     const isReached = (node: string): boolean => !this.#has(node, 'cut-off', 'off', 'frozen')
     this.#writes?.ask({
-      doubted: [...rivals, ...partitioned].filter(isReached),
+      rivals: rivals.map(nodes => nodes.filter(isReached)),
+      partitioned: partitioned.filter(isReached),
       intact: claimants.filter(node => !this.#known.faults.some(fault => fault.node === node)),
     })
   }

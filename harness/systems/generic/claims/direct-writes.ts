@@ -19,13 +19,20 @@ interface Turn {
   hasAcknowledged: boolean
 }
 
+/** Nodes that claim one service, and which of them acknowledged a write last. */
+interface Contest {
+  nodes: string[]
+  alternations: number
+  last?: string
+}
+
 export class DirectWrites {
   readonly #writeTo: WriteTo
   readonly #clock: RunClock
   readonly #shards: number
   readonly #turns = new Map<string, Turn>()
   readonly #control = { sent: 0, dueAt: 0, wasAcknowledged: false }
-  #alternations: { count: number; last?: string } = { count: 0 }
+  #contests = new Map<string, Contest>()
 
   constructor(writeTo: WriteTo, clock: RunClock, shards: number) {
     this.#shards = shards
@@ -33,12 +40,20 @@ export class DirectWrites {
     this.#clock = clock
   }
 
-  /** Both lists have only nodes that claim to be primary. The `intact` ones are asked only if another node was. */
-  ask({ doubted, intact }: { doubted: string[]; intact: string[] }): void {
+  /**
+   * All these nodes claim to be primary, and each list in `rivals` of the same service. The `intact` ones are asked only
+   * if another node was.
+   */
+  ask({ rivals, partitioned, intact }: { rivals: string[][]; partitioned: string[]; intact: string[] }): void {
     if (this.#control.wasAcknowledged) return
-    if (doubted.length < 2) this.#alternations = { count: 0 }
-    if (this.#alternations.count >= enoughAlternations) return
-    for (const node of doubted) void this.#write(node, { isExample: false })
+    this.#contests = new Map(
+      rivals.map(nodes => {
+        const key = nodes.toSorted().join()
+        return [key, this.#contests.get(key) ?? { nodes, alternations: 0 }]
+      }),
+    )
+    if (this.#contests.values().some(({ alternations }) => alternations >= enoughAlternations)) return
+    for (const node of [...rivals.flat(), ...partitioned]) void this.#write(node, { isExample: false })
     for (const node of this.#turns.size > 0 ? intact : []) {
       const { examples: sent = 0, hasAcknowledged = false } = this.#turns.get(node) ?? {}
       if (sent < examples.most * this.#shards && (!hasAcknowledged || this.#control.sent < controlWrites))
@@ -63,8 +78,9 @@ export class DirectWrites {
       examples: turn.examples + Number(isExample),
       hasAcknowledged: turn.hasAcknowledged || isAcknowledged,
     })
-    if (isAcknowledged && !isExample && this.#alternations.last !== node)
-      this.#alternations = { count: this.#alternations.count + 1, last: node }
+    for (const contest of isAcknowledged ? this.#contests.values() : [])
+      if (contest.nodes.includes(node) && contest.last !== node)
+        Object.assign(contest, { last: node, alternations: contest.alternations + 1 })
     if (isAcknowledged && began >= this.#control.dueAt && this.#control.sent < controlWrites) await this.#sendControl()
   }
 

@@ -109,6 +109,21 @@ describe('outages', () => {
     expect(judged('write-stall-within-limit', probes, readOnly)).toMatch(/^fail: .* to 59\.\d+ s, in the failover of b/)
   })
 
+  test.for([
+    [2, 'pass'],
+    [16, 'fail'],
+  ] as const)(
+    'with %i shards, a refusal every 6 s is one outage only if few writes meet a shard',
+    ([count, verdict]) => {
+      const view = viewOf(
+        probes,
+        load((t, index) => t > 20 && t < 40 && index % 30 === 0),
+      )
+      view.run.target.services.push(...Array.from({ length: count - 2 }, (_, n) => ({ name: `s${n}`, nodes: ['a1'] })))
+      expect(checkOf(genericChecks, storedId('check', 'write-stall-within-limit')).judge(view).verdict).toBe(verdict)
+    },
+  )
+
   test('those failures are not sporadic, but a later outage is', () => {
     expect(judged('no-sporadic-write-errors', probes, load(ofShard))).toMatch(/^pass/)
     const twice = load((t, index) => ofShard(t, index) || (t > 28 && t < 34))
