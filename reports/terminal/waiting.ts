@@ -37,5 +37,5 @@ const firstReasonMs = 5000
 /** The same poll, which now and then says why the wait goes on, if the reason has changed. */
 export function sayingWhy<T>(poll: Poll<T>, what: string, say: (line: string) => void): Poll<T> {
   const intervals = { firstMs: firstReasonMs, everyMs: remindEveryMs }
-  return withReasons(poll, intervals, why => say(`waiting for ${what}: ${oneLine(why)}`))
+  return withReasons(poll, intervals, why => say(`waiting for ${what}: ${oneLine(why.trim().replaceAll('\n', '; '))}`))
 }

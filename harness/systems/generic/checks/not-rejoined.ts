@@ -1,4 +1,5 @@
 // A node that has not rejoined lacks the records written since. That is a failed recovery, and no loss of data.
+// Records that only such a node has are lost to clients, though.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { memoized } from '../../../checks/analysis/evidence.ts'
 import { faultsOf } from '../../../checks/analysis/faults.ts'
@@ -24,7 +25,13 @@ export function exceptNotRejoined(check: Check, recovery: Check): Check {
       const nodes = verdict.verdict === 'pass' ? [] : leftOutOf(view)
       if (nodes.length === 0) return verdict
       const rest = check.judge(withoutCopies(view, nodes))
-      return { ...rest, why: `${rest.why}; not through ${listed(nodes)}, which had not rejoined (${recovery.name})` }
+      const stranded = strandedOn(nodes, view)
+      if (rest.verdict !== 'fail' || stranded === 0)
+        return { ...rest, why: `${rest.why}; not through ${listed(nodes)}, which had not rejoined (${recovery.name})` }
+      const cause =
+        `${listed(nodes)} did not rejoin (${recovery.name}), with the only copy of ${stranded} acknowledged ` +
+        `${stranded === 1 ? 'record' : 'records'}. Without that copy: `
+      return { ...rest, why: cause + rest.why, ...(rest.short && { short: cause + rest.short }) }
     },
     measure(view) {
       const all = check.measure?.(view) ?? {}
@@ -54,6 +61,15 @@ function notRejoinedIn(view: ScenarioView): string[] {
   const unhealthy = copies.filter(({ isUnhealthy }) => isUnhealthy).map(({ node }) => node)
   if (unhealthy.length < copies.length) return unhealthy
   return unhealthy.filter(node => faultsOf(view).some(fault => fault.node === node))
+}
+
+/** How many acknowledged records only these nodes have. Rebuilding them from the others would destroy those. */
+function strandedOn(nodes: string[], view: ScenarioView): number {
+  const { made, reads } = ledgerOf(view, records)
+  const latest = [...new Map(reads.map(({ node = '', names }) => [node, names]))]
+  const heldBy = (these: boolean): Set<string> =>
+    new Set(latest.flatMap(([node, names]) => (nodes.includes(node) === these ? names : [])))
+  return [...heldBy(true).difference(heldBy(false))].filter(name => made.get(name)?.acknowledged.length).length
 }
 
 function withoutCopies(view: ScenarioView, nodes: string[]): ScenarioView {

@@ -43,6 +43,11 @@ test('the verdict and the figures name the copy that was left out', () => {
   expect(made(view)).toMatchObject([{ lost: [], staleCopies: ['a'] }])
 })
 
+test('a node with the only copy of a record is named first', () => {
+  const [loss] = judgeScenario(history(['a'], { clients: [90], b: [90], c: [90] }), checks)
+  expect(loss?.why).toMatch(/^a did not rejoin \(cluster-converges\), with the only copy of 1 acknowledged record\. /)
+})
+
 test('its copy need not be readable', () => {
   const read = { type: 'op', id: 9000, client: 'records-1', f: 'read', node: 'a' } as const
   const refused: HistoryEvent[] = [
