@@ -323,6 +323,7 @@ export class Workload {
     this.#history.append({ ...operation, phase: 'invoke', ...(content && { content }) })
     const answered = this.#writer.createAt(node, { name, content }, { limitMs, signal }).then(answer => {
       this.#history.append({ ...operation, ...answer })
+      if (answer.phase === 'ok') this.#acknowledged.push(name)
       return answer.phase === 'ok'
     })
     this.#running.push(answered)

@@ -171,8 +171,7 @@ function beyondFaultedNodes(view: ScenarioView, stream: Stream): Partial<Service
     )
     const share = { failed: countOf(interruptions), attempts: during({ from, to }, stream.attempts).length }
     const faulted = faultedNodesIn(view, { from, to: from }).length / nodesOf(view).length
-    if (exceeds(share, hasShards ? faulted : Math.max(0.5, faulted)))
-      return { broken: [failure(view, stream, interruptions, share)] }
+    if (exceeds(share, Math.max(0.5, faulted))) return { broken: [failure(view, stream, interruptions, share)] }
     if (!hasShards || share.failed < fewestFailures) return {}
     const { parts, at } = failure(view, stream, interruptions, share)
     const why = `a shard may have refused clients, or they may have tried a faulted node: ${parts?.observed}`

@@ -56,16 +56,17 @@ export function shardOutagesOf(view: ScenarioView, stream: Stream): Interruption
   )
   return [...byFailover].flatMap(([failover, later]) => {
     // A new primary that keeps refusing writes has not ended the outage.
-    const goesOn = (one: Interruption, last: Interruption | undefined): boolean =>
-      last !== undefined &&
-      isRefused(one) &&
-      !isTotal(one) &&
-      !isShardServedIn(view, stream, { from: last.to, to: one.from })
-    const end = later.findIndex((one, index) => one.from > (failover?.to ?? 0) && !goesOn(one, later[index - 1]))
-    const interruptions = end < 0 ? later : later.slice(0, end)
+    const until = (isOver: (pause: TimeWindow) => boolean): Interruption[] => {
+      const goesOn = (one: Interruption, last: Interruption | undefined): boolean =>
+        last !== undefined && isRefused(one) && !isTotal(one) && !isOver({ from: last.to, to: one.from })
+      const end = later.findIndex((one, index) => one.from > (failover?.to ?? 0) && !goesOn(one, later[index - 1]))
+      return end < 0 ? later : later.slice(0, end)
+    }
+    const interruptions = until(pause => isShardServedIn(view, stream, pause))
     if (!failover || interruptions.length === 0) return []
     const span = spanOf(interruptions)
-    const last = interruptions.at(-1) as Interruption
+    // Refusals that are further apart may have other causes, so they do not prove its length.
+    const last = until(pause => isNormalIn(stream, pause)).at(-1) as Interruption
     const provenMs = last.from + last.provenMs - span.from
     const faultAt = faultBefore(view, interruptions[0] as Interruption)
     return {

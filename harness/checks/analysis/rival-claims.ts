@@ -1,14 +1,15 @@
 // Says what is known about two nodes that claimed the primary role at once: whether both could act, or only one.
 import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
+import { namesServiceNodes } from '../../target/service-nodes.ts'
 import { lacks } from './evidence.ts'
 import { ended, healBegan, isPartition, returnedAt, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf } from './fencings.ts'
 import { fromTo } from './format.ts'
 import { noticeMs } from './health.ts'
-import { serviceKeptBy } from './kept-services.ts'
 import { directWritesOf, ledgerOf, type Operation } from './ledger.ts'
 import { answersIn, wasPrimary, type Overlap, type RoleSamples } from './roles.ts'
+import { serviceKeptBy } from './service-roles.ts'
 import { addressHeldByBoth } from './shared-addresses.ts'
 import { without, type TimeWindow } from './windows.ts'
 
@@ -33,7 +34,7 @@ export const writeResolutionMs = 1500
 export const controlWrites = 2
 
 /** Refusals show that a node cannot commit if they would otherwise be less likely than this. */
-const leastChance = 0.01
+const chanceOfWrongKeys = 0.01
 
 const aimingEdit =
   'make `write` connect to `$HAYWIRE_ADDRESSES` and to no other node (in a module, add `connectToNode`)'
@@ -86,16 +87,8 @@ export function abilityOf(view: ScenarioView, rivals: Rivals, writes: Writes): A
       : firstOfSuccessor.invoked <= lastOfOld.completed
     const isCertain = ({ completed }: Operation): boolean =>
       completed <= to || (fault !== undefined && isPartition(fault) && completed < healBegan(fault))
-    const kept = isAtOnce ? serviceKeptBy(view, old, rivals) : undefined
-    // Only a lost record shows that a write was for the disputed service.
-    const mayBeStored = (): boolean =>
-      ledgerOf(view, writes).reads.length === 0 || areStored(view, [...ofOld, ...ofSuccessor], writes)
-    if (kept !== undefined && mayBeStored())
-      return { kind: 'only-claims', why: `${old} may have acknowledged its writes as the primary of ${kept}` }
-    if (isAtOnce && areStored(view, [...ofOld, ...ofSuccessor], writes)) {
-      const why = 'writes to both were acknowledged, but none was lost, so `write` may have found the primary by itself'
-      return { kind: 'only-claims', why, edit: aimingEdit }
-    }
+    const otherCause = isAtOnce && otherCauseOfCommits(view, rivals, [...ofOld, ...ofSuccessor], writes)
+    if (otherCause) return otherCause
     if (isAtOnce && ofOld.some(isCertain)) return { kind: 'both-commit', ofOld, ofSuccessor }
     if (isAtOnce) return { kind: 'only-claims', why: `${old} acknowledged a write just as it stepped down` }
     if (!wasReadOnly)
@@ -103,35 +96,56 @@ export function abilityOf(view: ScenarioView, rivals: Rivals, writes: Writes): A
   }
   const hasWorked = ({ node, outcome, completed }: Operation): boolean =>
     node === successor && outcome === 'ok' && completed >= from
-  if (!directWritesOf(view).some(hasWorked))
+  const worked = directWritesOf(view).find(hasWorked)
+  if (!worked)
     return { kind: 'only-claims', why: `no write to ${successor}'s own address was acknowledged`, edit: aimingEdit }
-  const unable = [...beforeItsFirst, ...afterItsLast].map(({ invoked, completed }) => ({
+  if (isolated) return unreached
+  const unable = [...beforeItsFirst, ...afterItsLast]
+  const gap = firstGapIn(rivals, unable)
+  if (gap) return { kind: 'only-claims', why: `no write shows whether ${old} could commit ${fromTo(gap.from, gap.to)}` }
+  const isChance =
+    namesServiceNodes(view.run?.target) && mayFailByChance(afterItsLast, [...new Set([...sentTo(successor), worked])])
+  const waiting = unable.filter(write => !failedAtOnce(write))
+  if (isChance && firstGapIn(rivals, waiting)) {
+    const why = `${successor} refused writes too, so ${old} may have got only the keys of other shards`
+    return { kind: 'only-claims', why, edit: 'make `write` choose a key of the node if it is given only one' }
+  }
+  return { kind: 'one-commits', ofOld: afterItsLast }
+}
+
+/** The first part of the overlap that none of these writes speaks for. */
+function firstGapIn({ from, to }: Rivals, failed: Operation[]): TimeWindow | undefined {
+  const covered = failed.map(({ invoked, completed }) => ({
     from: invoked - writeResolutionMs,
     to: completed + writeResolutionMs,
   }))
-  if (isolated) return unreached
-  const sinceItsFirst = sentTo(successor).slice(beforeItsFirst.length)
-  if (mayFailByChance(afterItsLast, sinceItsFirst)) {
-    const why = `${successor} refused writes too, so the ${afterItsLast.length} that failed on ${old} prove nothing`
-    return { kind: 'only-claims', why, edit: 'make `write` choose a key of the node if it is given only one' }
-  }
-  const [gap] = without({ from, to: Math.max(to, from + 1) }, unable)
-  return gap
-    ? { kind: 'only-claims', why: `no write shows whether ${old} could commit ${fromTo(gap.from, gap.to)}` }
-    : { kind: 'one-commits', ofOld: afterItsLast }
+  return without({ from, to: Math.max(to, from + 1) }, covered)[0]
 }
 
-/** A shard's primary also refuses the keys of other shards. A write that has to wait was not refused for its key. */
+/** A shard's primary also refuses the keys of other shards, and its successor shows how many those are. */
 function mayFailByChance(ofOld: Operation[], ofSuccessor: Operation[]): boolean {
-  const isRefused = ({ outcome, invoked, completed }: Operation): boolean =>
-    outcome !== 'ok' && completed - invoked <= writeResolutionMs
-  const share = ofSuccessor.filter(isRefused).length / ofSuccessor.length
-  return share > 0 && ofOld.every(isRefused) && share ** ofOld.length > leastChance
+  const share = ofSuccessor.filter(failedAtOnce).length / ofSuccessor.length
+  return share > 0 && share ** ofOld.filter(failedAtOnce).length > chanceOfWrongKeys
 }
 
-/** Whether a final read-back lists all these records. */
-function areStored(view: ScenarioView, sent: Operation[], writes: Writes): boolean {
-  return ledgerOf(view, writes).reads.some(({ names }) => sent.every(({ value }) => names.includes(String(value))))
+function failedAtOnce({ outcome, invoked, completed }: Operation): boolean {
+  return outcome !== 'ok' && completed - invoked <= writeResolutionMs
+}
+
+/** Why both nodes may have acknowledged these writes without a split brain. A lost record rules that out. */
+function otherCauseOfCommits(
+  view: ScenarioView,
+  rivals: Rivals,
+  sent: Operation[],
+  writes: Writes,
+): Ability | undefined {
+  const { reads } = ledgerOf(view, writes)
+  const areStored = reads.some(({ names }) => sent.every(({ value }) => names.includes(String(value))))
+  const kept = serviceKeptBy(view, rivals.old, rivals)
+  if (kept !== undefined && (areStored || reads.length === 0))
+    return { kind: 'only-claims', why: `${rivals.old} may have acknowledged its writes as the primary of ${kept}` }
+  const why = 'writes to both were acknowledged, but none was lost, so `write` may have found the primary by itself'
+  return areStored ? { kind: 'only-claims', why, edit: aimingEdit } : undefined
 }
 
 /** A write speaks for the node that it was sent to only if such writes work, and those without an address fail. */

@@ -21,7 +21,9 @@ export function describeRivals(view: ScenarioView, claim: JudgedClaim, claimed: 
     case 'only-claims': {
       const limit = fault && mayKeepClaim(view) ? 'state `limits.leaderOverlap` (`0s` forbids any overlap)' : undefined
       const edits = [ability.edit, limit].flatMap(edit => edit ?? []).join(', or ')
-      return `${claimed}. These claims are all that Haywire knows: ${ability.why}${edits && `. To settle it, ${edits}`}`
+      const rule = limit && claim.result === 'split-brain' ? ', and a pair has no majority to stop one of them' : ''
+      const advice = edits && `. To settle it, ${edits}`
+      return `${claimed}${rule}. These claims are all that Haywire knows: ${ability.why}${advice}`
     }
   }
 }
@@ -34,7 +36,8 @@ export function staleClaimNotes(claims: JudgedClaim[]): string[] {
     if (longest?.ability.kind !== 'one-commits') return []
     return (
       `${old} still claimed to be primary for ${sayMs(longest.to - longest.from)} beside ${longest.successor}, ` +
-      'but only one of them acknowledged writes (to require that it steps down, set `limits.leaderOverlap`)'
+      'but only one of them acknowledged writes at a time ' +
+      '(to require that it steps down, set `limits.leaderOverlap`)'
     )
   })
 }

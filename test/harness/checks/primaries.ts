@@ -75,12 +75,13 @@ function viewOf({
     const boundSources = Object.fromEntries(unstated.map(([name]) => [name, nobodyStates]))
     return event.type === 'scenario' && event.phase === 'begin' ? { ...event, boundSources, ...begin } : event
   })
+  const roleOf = (holds: boolean) => ({ holds, ...(target && 'services' in target && { services: { a: holds } }) })
   const records = nodes.flatMap(node =>
     sampleSeries(0, until, 200, seconds =>
       sample(
         seconds,
         'flight',
-        { holds: within(seconds, ...(primary[node] ?? [])), clockErrorMs },
+        { ...roleOf(within(seconds, ...(primary[node] ?? []))), clockErrorMs },
         { node, tookMs: 5 },
       ),
     ).filter(({ t }) => !within(t / 1000, silent[node] ?? [0, 0])),

@@ -15,7 +15,8 @@ export const edits: Record<Gap, (check: string) => string> = {
   watch: () => 'Raise `limits.recoveryWatch`',
   'write-rate': () => 'Raise `workload.perSecond`, or lower `limits.minWriteRate` if writes cannot be faster',
   acknowledgement: () => 'Make `clientCommands.write` exit 0 once the cluster has stored the record',
-  'next-node': () => 'Make `clientCommands.write` or `workload.module` try another node if it cannot connect to one',
+  'next-node': () =>
+    'Make `clientCommands.write` try another node if it cannot connect. If it does, a shard has refused',
   content: () => "Make `clientCommands.readContent` print a line with each record's name, a space and its content",
   log: () => 'Make `onNodes.logs` name only logs that the nodes have, and that root can read',
   'shown-primary': () => "Make `checks.NAME.primary` find the primary's name; `haywire try` shows what it reads",

@@ -52,8 +52,9 @@ export class DirectWrites {
         return [key, this.#contests.get(key) ?? { nodes, alternations: 0 }]
       }),
     )
-    if (this.#contests.values().some(({ alternations }) => alternations >= enoughAlternations)) return
-    for (const node of [...rivals.flat(), ...partitioned]) void this.#write(node, { isExample: false })
+    const open = [...this.#contests.values()].flatMap(one => (one.alternations < enoughAlternations ? one.nodes : []))
+    const uncontested = partitioned.filter(node => !rivals.flat().includes(node))
+    for (const node of [...open, ...uncontested]) void this.#write(node, { isExample: false })
     for (const node of this.#turns.size > 0 ? intact : []) {
       const { examples: sent = 0, hasAcknowledged = false } = this.#turns.get(node) ?? {}
       if (sent < examples.most * this.#shards && (!hasAcknowledged || this.#control.sent < controlWrites))

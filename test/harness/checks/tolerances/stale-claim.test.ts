@@ -44,7 +44,11 @@ const control = controlAt(15)
 const working = [each('n2', 'ok', 14.5, 52), control]
 const refusing = [...working, each('n1', 'fail', 10.5, 52)]
 const ownsKeys = (oneIn: number): HistoryEvent[] =>
-  Array.from({ length: 75 }, (_, index) => direct('n2', index % oneIn ? 'fail' : 'ok', 14.5 + index / 2)).flat()
+  Array.from({ length: 75 }, (_, index) => direct('n2', (index + 1) % oneIn ? 'fail' : 'ok', 14.5 + index / 2)).flat()
+const sharded = (oneIn: number): Primaries =>
+  stale([ownsKeys(oneIn), control, refusing[2]!], {
+    target: { allowsStaleClaims: true, services: [{ name: 'a', nodes: ['n1', 'n2', 'n3'] }] },
+  })
 const keepsService = [
   direct('n1', 'ok', 30.2),
   [sample(20, 'word', { holds: true, services: { a: true, b: true } }, { node: 'n1' })],
@@ -70,8 +74,9 @@ test.each<[string, Primaries, string]>([
   ['commits until the takeover', stale([...working, each('n1', 'ok', 10, 14), each('n1', 'fail', 14, 52)]), 'pass'],
   ['is not asked for 2.5 s', stale([...working, each('n1', 'fail', 11, 30), each('n1', 'fail', 32, 52)]), 'pass'],
   ['is not asked for 4.5 s', stale([...working, each('n1', 'fail', 11, 30), each('n1', 'fail', 34, 52)]), 'unknown'],
-  ['refuses, while its successor owns a third of the keys', stale([ownsKeys(3), control, refusing[2]!]), 'pass'],
-  ['refuses, but may have got none of its keys', stale([ownsKeys(30), control, refusing[2]!]), 'unknown'],
+  ['refuses, while its successor owns a third of the keys', sharded(3), 'pass'],
+  ['refuses, but may have got none of its keys', sharded(30), 'unknown'],
+  ['refuses, and its successor gets a key only at the end', sharded(75), 'unknown'],
   ['refuses, but so does its successor', stale([each('n1', 'fail', 11, 52), each('n2', 'fail', 14, 52)]), 'unknown'],
   [
     'commits while its successor is read-only',

@@ -111,9 +111,9 @@ describe('outages', () => {
 
   test.for([
     [2, 'pass'],
-    [16, 'fail'],
+    [16, 'unknown'],
   ] as const)(
-    'with %i shards, a refusal every 6 s is one outage only if few writes meet a shard',
+    'with %i shards, a refusal every 6 s may be one outage only if few writes meet a shard',
     ([count, verdict]) => {
       const view = viewOf(
         probes,
@@ -132,8 +132,8 @@ describe('outages', () => {
 
   test.for([
     ['none fails', () => false, /^pass/],
-    ['those of its shard fail', (index: number) => index % 2 === 0, /^fail/],
-    ["one node's share fails", (index: number) => index % 5 === 0, /^unknown: a shard may have refused/],
+    ['most fail', (index: number) => index % 4 > 0, /^fail/],
+    ['those of its shard fail', (index: number) => index % 2 === 0, /^unknown: a shard may have refused/],
   ] as const)('the writes while a standby is lost: %s', ([, fails, expected]) => {
     const attempts = load((t, index) => t > 60 && t < 80 && fails(index))
     expect(judged('no-sporadic-write-errors', probes, hit(60, 80, 'a2'), attempts)).toMatch(expected)
