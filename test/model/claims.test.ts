@@ -50,6 +50,14 @@ test.each<[string, Partial<Case>, string, string?]>([
   expect(result).toMatchObject({ 'no-split-brain': expect.stringContaining('all that Haywire knows') })
 })
 
+test('a claim that begins after the recovery is not stale', async () => {
+  const defect = { kind: 'second-primary', phase: 'recovered', afterMs: 8000, lengthMs: 8000 } as const
+  expect(await resultOf({ topology: 'witness', defect })).toMatchObject({
+    verdict: 'fail',
+    'no-split-brain': expect.stringContaining('had not lost the role'),
+  })
+})
+
 test('a pair passes if its primary keeps the role', async () => {
   expect(await resultOf({ topology: 'pair', limits: { outage: 20_000 } })).toMatchObject({ verdict: 'pass' })
 })

@@ -2,12 +2,13 @@
 import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import { namesServiceNodes } from '../../target/service-nodes.ts'
-import { lacks } from './evidence.ts'
+import { evidenceOf, isRecord, lacks } from './evidence.ts'
 import { ended, healBegan, isPartition, returnedAt, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf } from './fencings.ts'
 import { fromTo } from './format.ts'
 import { noticeMs } from './health.ts'
 import { directWritesOf, ledgerOf, type Operation } from './ledger.ts'
+import { phaseAt } from './phases.ts'
 import { answersIn, wasPrimary, type Overlap, type RoleSamples } from './roles.ts'
 import { serviceKeptBy } from './service-roles.ts'
 import { addressHeldByBoth } from './shared-addresses.ts'
@@ -51,7 +52,8 @@ export function rivalsIn(view: ScenarioView, roles: RoleSamples, { a, b, from, t
       wasPrimary(roles, otherThan(one.node), one.began) !== true,
   )
   const old = fault?.node ?? (termBegan(roles, a, from) <= termBegan(roles, b, from) ? a : b)
-  return { old, successor: otherThan(old), from, to, ...(fault && !promotedItself(roles, fault, to) && { fault }) }
+  const isStale = fault && !promotedItself(roles, fault, to) && !hadRecovered(view, from)
+  return { old, successor: otherThan(old), from, to, ...(isStale && { fault }) }
 }
 
 export function abilityOf(view: ScenarioView, rivals: Rivals, writes: Writes): Ability {
@@ -158,6 +160,12 @@ function doubtAboutWrites(view: ScenarioView): Ability | undefined {
   if (controls.some(({ outcome }) => outcome === 'ok')) return doubt("`write` also succeeds without a node's address")
   if (controls.length >= controlWrites) return undefined
   return doubt(`writes to a node's own address did not work (${writes.at(-1)?.error ?? 'no answer'})`)
+}
+
+/** A healthy standby knows its successor. Without a health check, a node that is still starting looks like one. */
+function hadRecovered(view: ScenarioView, t: number): boolean {
+  const words = evidenceOf(view).samples.get('word') ?? []
+  return words.some(({ value }) => isRecord(value) && value.whole === true) && phaseAt(view, t).name === 'recovered'
 }
 
 function termBegan(roles: RoleSamples, node: string, t: number): number {

@@ -9,7 +9,7 @@ import { simulate, type Simulated } from '../simulate.ts'
 import { cases, drawing } from './cases.ts'
 import { truthOf } from './expected.ts'
 import { promises } from './promises.ts'
-import { whyUnclaimed } from './unclaimed.ts'
+import { isStaleClaim, whyUnclaimed } from './unclaimed.ts'
 
 export interface Finding {
   outcome: 'right' | 'wrong' | 'inconclusive' | 'skipped' | 'defect-did-not-occur' | 'not-claimed'
@@ -84,7 +84,9 @@ function comparedWithTruth(given: Case, run: Simulated): Conclusion {
     return passed(run) ? { outcome: defect ? 'defect-did-not-occur' : 'right', why } : wrong(why)
   const unclaimed = passed(run) && whyUnclaimed(defect, given, run)
   if (unclaimed) return { outcome: 'not-claimed', why: `${why}; ${unclaimed}` }
-  const fits = checksWith('fail', run).some(({ name }) => promises[defect.kind].checks.includes(name))
+  // A stale claim is no split brain, but the cluster has not recovered while it lasts.
+  const related = [...promises[defect.kind].checks, ...(isStaleClaim(defect, given, run) ? ['cluster-converges'] : [])]
+  const fits = checksWith('fail', run).some(({ name }) => related.includes(name))
   return run.verdict === 'fail' && fits ? { outcome: 'right', why } : wrong(why)
 }
 

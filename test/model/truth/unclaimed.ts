@@ -10,11 +10,13 @@ import { confirmationMs } from './promises.ts'
 const reconnectMs = 15_000
 /** A stale claim may begin this long after its node's return. */
 const returnMs = 15_000
+/** A recovery has to last for 5 s, and its samples take a while. */
+const recoveryIsSeenMs = 7500
 
 /** Undefined if Haywire claims to find the defect. docs/internals/benchmarks.md lists each reason. */
 export function whyUnclaimed(defect: Defect, given: Case, { scope, cluster }: Simulated): string | undefined {
   const { kind, phase } = defect
-  if (isStaleClaim(defect, given, cluster.opportunities))
+  if (isStaleClaim(defect, given, { cluster }))
     return 'a deposed primary claims the role as it returns, and commits nothing'
   if (phase === 'recovered') return undefined
   // For clients that pick nodes, it takes ten failures in a row to make an outage (docs/reference/outages.md).
@@ -42,10 +44,14 @@ export function whyUnclaimed(defect: Defect, given: Case, { scope, cluster }: Si
 }
 
 /** docs/reference/failover-rules.md, "Two nodes that claim the role". */
-function isStaleClaim({ kind, phase, afterMs }: Defect, given: Case, all: readonly Opportunity[]): boolean {
-  const sinceReturnMs = afterMs + (phase === 'recovered' ? given.timing.rejoinMs : 0)
-  if (kind !== 'second-primary' || given.limits.leaderOverlap !== undefined || sinceReturnMs > returnMs) return false
-  return all.every(({ node, episode }) => node === episode.formerLeader && episode.harmed.has(node))
+export function isStaleClaim(
+  { kind, phase, afterMs }: Defect,
+  given: Case,
+  { cluster }: Pick<Simulated, 'cluster'>,
+): boolean {
+  const isEarly = afterMs <= (phase === 'recovered' ? recoveryIsSeenMs : returnMs)
+  if (kind !== 'second-primary' || given.limits.leaderOverlap !== undefined || !isEarly) return false
+  return cluster.opportunities.every(({ node, episode }) => node === episode.formerLeader && episode.harmed.has(node))
 }
 
 function followsLostService({ episode: { firstHarm, harmed, formerLeader } }: Opportunity): boolean {
