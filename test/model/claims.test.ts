@@ -58,6 +58,14 @@ test('a claim that begins after the recovery is not stale', async () => {
   })
 })
 
+test.each<[string, string, Case['defect']]>([
+  ['gives up again', 'any/noisy-neighbour', { kind: 'second-primary', phase: 'degraded', afterMs: 10_000 }],
+  ['had stepped down', 'any/bond-lost', { kind: 'promotes-itself-in-partition', phase: 'degraded', afterMs: 7000 }],
+])('a second primary fails if it %s', async (_, scenario, defect) => {
+  const { results } = await simulate(plainCase(scenario, { defect }))
+  expect(results[0]!.checks).toContainEqual(expect.objectContaining({ name: 'no-split-brain', outcome: 'fail' }))
+})
+
 test('a pair passes if its primary keeps the role', async () => {
   expect(await resultOf({ topology: 'pair', limits: { outage: 20_000 } })).toMatchObject({ verdict: 'pass' })
 })

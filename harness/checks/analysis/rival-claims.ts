@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import { namesServiceNodes } from '../../target/service-nodes.ts'
 import { evidenceOf, isRecord, lacks } from './evidence.ts'
-import { ended, healBegan, isPartition, returnedAt, type FaultTimeline } from './faults.ts'
+import { ended, healBegan, isKillOrHang, isPartition, returnedAt, wasHit, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf } from './fencings.ts'
 import { fromTo } from './format.ts'
 import { noticeMs } from './health.ts'
@@ -54,6 +54,20 @@ export function rivalsIn(view: ScenarioView, roles: RoleSamples, { a, b, from, t
   const old = fault?.node ?? (termBegan(roles, a, from) <= termBegan(roles, b, from) ? a : b)
   const isStale = fault && !promotedItself(roles, fault, to) && !hadRecovered(view, from)
   return { old, successor: otherThan(old), from, to, ...(isStale && { fault }) }
+}
+
+/** Whether the old primary was not deposed after all: it still commits long after its fault, or its rival gives up. */
+export function hasKeptRole(view: ScenarioView, roles: RoleSamples, { old, successor, to, fault }: Rivals): boolean {
+  const returned = fault ? returnedAt(fault) + noticeMs : Infinity
+  const commits = directWritesOf(view).some(
+    ({ node, outcome, invoked, completed }) =>
+      node === old && outcome === 'ok' && invoked > returned && completed <= to,
+  )
+  const gaveUp = (node: string): number =>
+    answersIn(roles.get(node)).find(({ t, value }) => t > to && !value)?.end ?? Infinity
+  const [ofOld, ofRival] = [gaveUp(old), gaveUp(successor)]
+  const outlasts = answersIn(roles.get(old)).some(({ t, end }) => t > ofRival && end < ofOld)
+  return commits || (outlasts && !wasHit(view, { node: successor, from: to, to: ofRival }, 0))
 }
 
 export function abilityOf(view: ScenarioView, rivals: Rivals, writes: Writes): Ability {
@@ -172,9 +186,10 @@ function termBegan(roles: RoleSamples, node: string, t: number): number {
   return roles.get(node)?.findLast(sample => sample.t < t && sample.value === false)?.t ?? -Infinity
 }
 
-/** A node that takes the role during its partition was never elected. */
+/** A node that takes the role during its fault was never elected. One that restarts only resumes it. */
 function promotedItself(roles: RoleSamples, fault: FaultTimeline, until: number): boolean {
   const to = Math.min(until, healBegan(fault), ended(fault))
   const answers = answersIn(roles.get(fault.node)).filter(({ t }) => t > (fault.phases.proven ?? Infinity) && t < to)
-  return isPartition(fault) && answers.some(({ value }, index) => value && answers[index - 1]?.value === false)
+  const keepsRunning = isPartition(fault) || (fault.effect === 'hurt' && !isKillOrHang(fault))
+  return keepsRunning && answers.some(({ value }, index) => value && answers[index - 1]?.value === false)
 }

@@ -7,7 +7,14 @@ import type { ProbeReading } from '../analysis/evidence.ts'
 import { isSetByTarget, limitOf } from '../analysis/format.ts'
 import { directWritesOf } from '../analysis/ledger.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
-import { abilityOf, rivalsIn, writeResolutionMs, type Ability, type Rivals } from '../analysis/rival-claims.ts'
+import {
+  abilityOf,
+  hasKeptRole,
+  rivalsIn,
+  writeResolutionMs,
+  type Ability,
+  type Rivals,
+} from '../analysis/rival-claims.ts'
 import { overlapsOf, resolutionOf, wasPrimary, type Overlap, type RoleSamples } from '../analysis/roles.ts'
 import { membersIn } from '../analysis/votes.ts'
 
@@ -38,6 +45,7 @@ export function judgeClaim(view: ScenarioView, roles: RoleSamples, overlap: Over
   const judged = (result: JudgedClaim['result']): JudgedClaim => ({ ...rivals, ability, result })
   if (!rivals.fault || !mayKeepClaim(view)) return judged('split-brain')
   if (ability.kind === 'one-commits') return judged('harmless')
+  if (hasKeptRole(view, roles, rivals)) return { ...judged('split-brain'), fault: undefined }
   // In a pair, no majority can have deposed a node. Its writes may still tell, if the scenario is running.
   const mayBeHarmless = membersIn(view).length > 2 || (view.end === undefined && directWritesOf(view).length > 0)
   return judged(ability.kind === 'only-claims' && mayBeHarmless ? 'unproven' : 'split-brain')
