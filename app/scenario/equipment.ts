@@ -140,7 +140,7 @@ function stepToolsFor({ scenario, session, timing, target, limit, pauses, cleanu
 }
 
 function openSystem(tools: Controls & FaultTools & StepTools): Promise<Opened<unknown>> {
-  const { session, limit, story, facts, clients, leftovers, power } = tools
+  const { session, limit, story, facts, clients, leftovers, power, live } = tools
   return session.system.open({
     cluster: clusterFor(tools),
     story,
@@ -154,6 +154,7 @@ function openSystem(tools: Controls & FaultTools & StepTools): Promise<Opened<un
     willDestroy: node => leftovers.willDestroy(node),
     destroyed: node => leftovers.destroyed(node),
     returnedEarly: () => power?.returnedEarly ?? [],
+    isRejoining: node => phaseAt(live.read(), Infinity, node).name === 'rejoining',
   })
 }
 

@@ -36,6 +36,11 @@ test('the probes see each recovery of a rolling upgrade before the next node goe
   expect(await examine(given)).toEqual(passes)
 })
 
+test('an active node that restores the quorum may take longer to catch up than an outage may last', async () => {
+  const slow = { timing: { ...plainTiming, rejoinMs: 45_000 }, limits: { outage: 15_000 } }
+  expect(await examine(plainCase('any/two-node-failure', { topology: 'active-active', ...slow }))).toEqual(passes)
+})
+
 test('a failover of five minutes passes if no limit is set', async () => {
   const timing = { ...plainTiming, failoverMs: 300_000 }
   expect(await examine(plainCase('any/primary-services-killed', { timing }))).toEqual(passes)

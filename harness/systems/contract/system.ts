@@ -107,6 +107,8 @@ export interface Parts<T extends Target = Target> {
   destroyed(node: string): void
   /** the nodes that the cluster has rebooted or powered on, which has ended their fault before its heal */
   returnedEarly?: () => string[]
+  /** Whether the node's fault has been healed, and it has yet to recover. */
+  isRejoining?: (node: string) => boolean
   /** @deprecated Always absent. Use `story.ask()`. */
   askOperator?: (task: string) => Promise<boolean>
 }

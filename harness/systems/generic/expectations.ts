@@ -46,6 +46,7 @@ interface Parts {
   story: Story
   workload: Load
   returnedEarly?: () => string[]
+  isRejoining?: (node: string) => boolean
   status?: Status
 }
 
@@ -56,6 +57,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   readonly detectionTime: ClusterDriver['detectionTime']
   readonly upgrades = new OwnUpgrades(this)
   protected readonly timeouts: ReturnType<typeof timeoutsFor>
+  protected readonly isRejoining: Parts['isRejoining']
   /** the service whose primary the scenario asked for last */
   #service: string | undefined
   /** the service whose turn it is, in a scenario for each primary */
@@ -64,9 +66,17 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   readonly #status: Status
   readonly #returnedEarly: () => string[]
 
-  constructor({ cluster, story, workload, returnedEarly = () => [], status = askedStatus(cluster.access) }: Parts) {
+  constructor({
+    cluster,
+    story,
+    workload,
+    returnedEarly = () => [],
+    isRejoining,
+    status = askedStatus(cluster.access),
+  }: Parts) {
     this.#status = status
     this.#returnedEarly = returnedEarly
+    this.isRejoining = isRejoining
     this.cluster = cluster
     this.story = story
     this.workload = workload
@@ -332,11 +342,11 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
     return asked?.holding[0]
   }
 
-  protected async expectAnswers(closedEndpoints: () => Promise<string[]>): Promise<void> {
+  protected async expectAnswers(closedEndpoints: () => Promise<string[]>, within = this.timeouts.held): Promise<void> {
     await this.story.expect(message('step.clients-answered', 'clients are served'), {
       check: storedId('check', 'outage-within-limit'),
       expected: message('reason.answer-at-every-endpoint', 'every endpoint answers'),
-      within: this.timeouts.held,
+      within,
       every: '500ms',
       look: async () => {
         const closed = await closedEndpoints()

@@ -52,6 +52,8 @@ export function timeoutsFor(target: TargetLimits) {
     /** without a limit of their own, writes have the outage limit */
     writing: atLeast('30s', (target.bounds.writeStallMs ?? outageMs) + slackMs),
     whole: atLeast('30s', convergenceMs + slackMs),
+    /** for a node that has to catch up before it serves */
+    rejoined: atLeast('30s', Math.max(outageMs, convergenceMs) + slackMs),
     /** for users' scenarios: two primaries for this long are a split brain, whatever the target file tolerates */
     twoPrimaries: atLeast('30s', Math.max(stepDownMs, letGoMs) + slackMs),
     /** most clusters detect a dead node by then; a slower one says so in `limits.demotion` */

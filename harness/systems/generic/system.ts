@@ -66,7 +66,7 @@ export const generic = systemWith<GenericDriver, GenericTarget>({
   faults: [stopNodeKind, killServiceKind, dropFromPeerKind, ...features.flatMap(feature => feature.faults ?? [])],
   writer: writerOf,
   held: heldLogins,
-  async open({ cluster, story, workload, returnedEarly, sampled }) {
+  async open({ cluster, story, workload, returnedEarly, isRejoining, sampled }) {
     const status = sampled ? sharedStatus(sampled.facts, sampled.clock) : askedStatus(cluster.access)
     return {
       given: new (cluster.target.activeActive ? ActiveActive : GenericDriver)({
@@ -74,6 +74,7 @@ export const generic = systemWith<GenericDriver, GenericTarget>({
         story,
         workload,
         returnedEarly,
+        isRejoining,
         status,
       }),
       health: signal => healthWithReplication(cluster.access, signal, status),

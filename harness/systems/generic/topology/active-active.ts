@@ -37,11 +37,12 @@ export class ActiveActive extends GenericDriver {
         this.detectionTime,
       )
     }
+    const within = this.timeouts[serving.some(({ name }) => this.isRejoining?.(name)) ? 'rejoined' : 'held']
     if (this.cluster.target.onNodes.holds !== undefined)
       await this.story.expect(message('step.nodes-accept-writes', 'the nodes accept writes'), {
         check: storedId('check', 'primary-takes-over'),
         expected: serving.join(' and '),
-        within: this.timeouts.held,
+        within,
         every: '500ms',
         look: async signal => {
           const { holding, explained } = await this.holding(serving, signal)
@@ -54,6 +55,6 @@ export class ActiveActive extends GenericDriver {
         serving.map(node => closedEverywhere(this.cluster.target, [node], this.cluster.access)),
       )
       return [...new Set(closed.flat())]
-    })
+    }, within)
   }
 }
