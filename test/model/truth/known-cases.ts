@@ -43,6 +43,10 @@ export const knownCases: Record<string, Case> = {
     timing: slowRejoin,
     defect: { kind: 'bystander-stops-replicating', phase: 'rejoining', afterMs: 10_000, lengthMs: 50_000 },
   }),
+  'a standby stops replicating while an upgraded node rejoins': plainCase('any/upgrade', {
+    timing: { ...plainTiming, rejoinMs: 20_000 },
+    defect: { kind: 'bystander-stops-replicating', phase: 'rejoining', turn: 0, afterMs: 8000, lengthMs: 5000 },
+  }),
   'a node relapses between two steps of a rolling upgrade': plainCase('any/upgrade', {
     defect: { kind: 'relapse', phase: 'recovered', node: 2, turn: 0, afterMs: 18_000, lengthMs: 5000 },
   }),

@@ -55,6 +55,7 @@ export const standbysFollowThePrimary: Check = {
     const last = heals.find(({ to }) => to === evidenceOf(view).last)
     const failedOver = cluster.phases.filter(({ name }) => name === 'failed-over')
     const sinceFailover = { ...rule, since: 'the failover' }
+    const sinceHeal = { ...rule, since: 'the heal' }
     const failovers = failedOver.map(phase => ({
       ...judgeTerms(view, { ...phase, returning: [] }, amongSurvivors(view, phase), sinceFailover),
       isDue: !leftNoTime(view, phase),
@@ -64,7 +65,7 @@ export const standbysFollowThePrimary: Check = {
       ...failovers,
       // Between two faults, the scenario's own assertion waits for the direction if the cluster has time to recover.
       ...heals.map(heal => ({
-        ...judgeTerms(view, heal, observationsIn(view, heal), { ...rule, since: 'the heal' }),
+        ...judgeTerms(view, heal, observationsIn(view, heal), sinceHeal),
         isDue: heal === last,
       })),
     ]
@@ -73,8 +74,14 @@ export const standbysFollowThePrimary: Check = {
     )
     const impaired = judgeWhileImpaired(view)
     const broken = [impaired, ...judged].flatMap(one => one.broken)
+    const lost = (): Finding[] => [
+      ...failedOver.flatMap(phase => lostUpstreams(view, phase, sinceFailover)),
+      ...cluster.phases
+        .filter(phase => isQuickReturn(view, phase))
+        .flatMap(phase => lostUpstreams(view, phase, sinceHeal)),
+    ]
     return conclude({
-      broken: broken.length > 0 ? broken : failedOver.flatMap(phase => lostUpstreams(view, phase, sinceFailover)),
+      broken: broken.length > 0 ? broken : lost(),
       tolerated: [
         judged.some(({ hasRestarted }) => hasRestarted) && restartToRejoin,
         failovers.some(({ isDue, missing }) => !isDue && missing.length > 0) && noTimeToFollow,
@@ -120,6 +127,13 @@ function leftNoTime(view: ScenarioView, { from, to, episode }: Phase): boolean {
   const hasAsserted = evidenceOf(view).steps.some(({ t, outcome }) => outcome === 'pass' && fault.began < t && t <= to)
   const isBrief = !hasAsserted && healBegan(fault) - (fault.phases.proven ?? from) < usualNoticeMs
   return isBrief || isReboot(fault) || fault.effect === 'blips' || fault.effect === 'upgraded'
+}
+
+/** Whether one node rejoins as a standby, after a fault that was too brief for a `failed-over` phase. */
+function isQuickReturn(view: ScenarioView, phase: Phase): boolean {
+  if (phase.name !== 'rejoining' || phase.episode?.failedOver !== Infinity) return false
+  const [node, other] = new Set(phase.episode.faults.flatMap(one => (one.effect === 'unharmed' ? [] : one.node)))
+  return node !== undefined && other === undefined && observationsIn(view, phase).every(one => one.primary !== node)
 }
 
 /**
