@@ -1,6 +1,7 @@
 // Runs the command of a source, on a node or on this host, and returns what it printed.
 import { randomUUID } from 'node:crypto'
 import { quote, type Access } from '../access.ts'
+import { bounded, boundedExtraMs } from '../bounded-command.ts'
 import { runHere } from '../host/commands.ts'
 import { clientVariables, forTestHost, userShellOn } from '../own-commands.ts'
 import type { Source, SourceTarget } from './keys.ts'
@@ -34,7 +35,7 @@ export async function readOnNode(
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => `${name}=${quote(value)}`)
-  const run = `$limit sh -c ${quote(command)} </dev/null`
+  const run = bounded(command, limitS)
   // Pipes, because the disk may be full. stdout and stderr stay apart, and each is limited.
   const reading = `{ { ${run} 3>&-; echo "${mark} $?"; } 2>&1 >&3 | tail -c 4096 >&2; } 3>&1 |
   head -c ${mostCharacters + mark.length + 5}`
@@ -43,9 +44,8 @@ export async function readOnNode(
 tail -c ${mostCharacters} "$said/out"; tail -c 4096 "$said/errors" >&2; rm -r "$said"; echo "${mark} $code"`
   const { stdout, stderr } = await userShellOn(access, place.node?.name ?? '').run(
     `export ${variables.join(' ')}
-limit=$(command -v timeout >/dev/null && echo timeout ${limitS})
 ${isAction ? acting : reading}`,
-    { signal, timeoutMs: (limitS + 2) * 1000 },
+    { signal, timeoutMs: limitS * 1000 + boundedExtraMs },
   )
   const [text = '', code] = stdout.split(new RegExp(`${mark} (\\d+)\\r?\\n`))
   if (code === undefined) return { text: '', failure: tooMuch, unanswered: true }

@@ -1,7 +1,8 @@
 // Runs the user's status commands on nodes. A command that times out or cannot run counts as unknown, not as "no".
 import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
-import { quote, type Access, type Shell } from '../../access.ts'
+import type { Access, Shell } from '../../access.ts'
+import { bounded, boundedExtraMs } from '../../bounded-command.ts'
 import { lacksShell, nodeOf, requireAnswer, userShellOn, onNodesOf } from '../../own-commands.ts'
 import { leastTimeoutMs, type Cost } from './sampler/pace.ts'
 import { statusCommandKeys, type GenericTarget } from './target.ts'
@@ -176,9 +177,7 @@ export async function runIn(
   const mark = randomUUID()
   // Pipes, because the disk may be full. sed stops at the mark even if a background process keeps its pipe open.
   const end = `LC_ALL=C sed '/^${mark} /q' | tail -c ${keptBytes}`
-  // Every Linux has `timeout`. On other systems, a command that hangs times out on this side.
-  const script = `limit=$(command -v timeout >/dev/null && echo timeout ${Math.ceil(timeoutMs / 1000)} || :)
-{ { { $limit sh -c ${quote(command)} </dev/null 3>&-; code=$?
+  const script = `{ { { ${bounded(command, Math.ceil(timeoutMs / 1000))} 3>&-; code=$?
   printf ${mark}:; times; echo ${mark} $code; printf '\\n${mark} \\n' >&2
 } | ${end} >&3; } 2>&1 | ${end} >&2; } 3>&1`
   const ending = new RegExp(
@@ -191,7 +190,7 @@ export async function runIn(
   const { stdout, stderr, tookMs } = await shell.run(script, {
     signal,
     evidence: { name, text },
-    timeoutMs: timeoutMs + 2000,
+    timeoutMs: timeoutMs + boundedExtraMs,
   })
   const ended = ending.exec(stdout)
   if (!ended) throw new Error(`${place} gave no answer`)

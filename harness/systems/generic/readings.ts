@@ -1,5 +1,5 @@
 // The user's own commands as readings: they must also answer on the surviving nodes while another node is lost.
-import { quote } from '../../access.ts'
+import { bounded, boundedExtraMs } from '../../bounded-command.ts'
 import { userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target/target.ts'
 import type { ReadingResult, Reader, Reading } from '../contract/reading.ts'
@@ -43,10 +43,9 @@ const noAnswer: Record<number, string> = {
 
 /** Any other exit code is an answer. */
 async function run(command: string, node: string, { access, signal }: Reader<GenericTarget>): Promise<ReadingResult> {
-  const limited = `$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)}`
-  const { code } = await userShellOn(access, node).run(`${limited} </dev/null >/dev/null 2>&1`, {
+  const { code } = await userShellOn(access, node).run(`${bounded(command, limitS)} >/dev/null 2>&1`, {
     signal,
-    timeoutMs: (limitS + 2) * 1000,
+    timeoutMs: limitS * 1000 + boundedExtraMs,
   })
   const why = noAnswer[code ?? 0]
   if (why !== undefined) throw new Error(why)

@@ -1,6 +1,7 @@
 // The workload of a generic cluster: it writes, reads and removes records with the user's commands.
 import { setTimeout as pause } from 'node:timers/promises'
 import { quote, type Access } from '../../access.ts'
+import { bounded } from '../../bounded-command.ts'
 import { caughtUp } from '../../workload/caught-up.ts'
 import type { ContentField } from '../../workload/content.ts'
 import { unlistedTrialWrites } from '../../workload/trial-writes.ts'
@@ -262,7 +263,7 @@ export async function recordsOn(
   command: string,
   { access, prefix, signal }: { access: Access; prefix: string; signal: AbortSignal },
 ): Promise<StoredRecord[]> {
-  const script = `HAYWIRE_PREFIX=${quote(prefix)} sh -c ${quote(command)} </dev/null`
+  const script = `export HAYWIRE_PREFIX=${quote(prefix)}; ${bounded(command, readMs / 1000)}`
   const { code, stdout, stderr } = await userShellOn(access, node).run(script, {
     signal,
     evidence: { name: 'records' },

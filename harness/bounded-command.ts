@@ -1,0 +1,25 @@
+// Runs a user's command on a node so that nothing of it outlives its timeout, even what ignores SIGTERM.
+import { quote } from './access.ts'
+
+/** Between SIGTERM and SIGKILL, so that a trap can remove its files. */
+const graceS = 1
+
+/** How much longer than the timeout to wait for the node's answer. */
+export const boundedExtraMs = (graceS + 2) * 1000
+
+/**
+ * A shell command that exits as `command` does, or with 124 after that time. What a command leaves running when it ends
+ * in time stays. Without `timeout`, which every Linux has, there is no limit on the node.
+ */
+export function bounded(command: string, seconds: number): string {
+  // `timeout` waits only for its own child, so that is a shell which SIGTERM always ends. BusyBox's makes no process
+  // group and exits 143. A session also holds the groups of any `timeout` in the command.
+  return `(set -- sh -c ${quote(command)}
+command -v timeout >/dev/null || exec "$@"
+$(command -v setsid) timeout ${seconds} /bin/sh -c '"$@"; exit' sh "$@" &
+wait $!; code=$?
+case $code in 124 | 143)
+  if pkill -s $! || kill -s TERM -- -$!; then sleep ${graceS}; kill -s KILL -- -$!; pkill -KILL -s $!; fi 2>/dev/null
+esac
+exit $code) </dev/null`
+}
