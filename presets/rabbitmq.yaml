@@ -18,30 +18,46 @@ onNodes:
       bytes() {
         printf '<<%s>>' "$(printf %s "$1" | od -An -v -tu1 | tr -d '\n' | sed 's/^ *//; s/  */,/g')"
       }
+      in_image=$(command -v in-container || echo env)
+      for home in /var/lib/rabbitmq /opt/bitnami/rabbitmq/.rabbitmq "$HOME"; do
+        if [ -e "$home/.erlang.cookie" ]; then break; fi
+      done
+
+      # with_erl_call PROGRAM EXPRESSIONS
       with_erl_call() {
-        for home in /var/lib/rabbitmq /opt/bitnami/rabbitmq/.rabbitmq "$HOME"; do
-          if [ -e "$home/.erlang.cookie" ]; then break; fi
-        done
-        names=-sname
+        names=-sname runner=$in_image
         [ "$RABBITMQ_USE_LONGNAME" != true ] || names=-name
-        printf '%s\n' "$1" | HOME=$home ${RABBITMQ_ERLANG_COOKIE:+with_cookie} erl_call -R "$names" "$node" -e
+        [ -z "$RABBITMQ_ERLANG_COOKIE" ] || runner=with_cookie
+        printf '%s\n' "$2" | HOME=$home "$runner" "$1" -R "$names" "$node" -e
       }
       # An option would show the cookie in the process list. The file must belong to the user who runs erl_call.
       with_cookie() {
         # shellcheck disable=SC2016 # The inner shell expands these.
-        "$(command -v in-container || echo env)" sh -c '
+        "$in_image" sh -c '
           folder=$(mktemp -d -p /dev/shm) || exit
           trap "rm -r $folder" EXIT
           trap exit TERM
           printf %s "$RABBITMQ_ERLANG_COOKIE" >"$folder/.erlang.cookie"
           HOME=$folder "$@"' sh "$@"
       }
-      # rabbitmqctl takes about a second of CPU, but erl_call has no TLS.
+      # Erlang's installer puts a link to erl on the PATH, but none to the erl_call beside it.
+      find_erl_call() {
+        # shellcheck disable=SC2016 # The inner shell expands this.
+        erl=$("$in_image" sh -c 'readlink -f "$(command -v erl)"') && [ -x "${erl}_call" ]
+      }
+      # Before the broker's first start, rabbitmqctl would create a cookie that the broker cannot read.
+      with_rabbitmqctl() {
+        [ -e "$home/.erlang.cookie" ] || ! is_stopped || return
+        rabbitmqctl -q eval "$1"
+      }
+      # rabbitmqctl takes about a second of CPU, but erl_call has no TLS, and reads no rabbitmq-env.conf.
       evaluate() {
-        if command -v erl_call >/dev/null && [ -z "$RABBITMQ_CTL_ERL_ARGS" ]; then
-          with_erl_call "$1"
-        else
-          rabbitmqctl -q eval "$1"
+        if [ -n "$RABBITMQ_CTL_ERL_ARGS" ]; then
+          with_rabbitmqctl "$1"
+        elif command -v erl_call >/dev/null; then
+          with_erl_call erl_call "$1"
+        elif ! { find_erl_call && with_erl_call "${erl}_call" "$1"; }; then
+          with_rabbitmqctl "$1"
         fi
       }
       # A node that runs is registered with Erlang's port mapper.
@@ -73,9 +89,13 @@ onNodes:
       # While Erlang looks up a lost peer in DNS, it serves clients but lets no tool in. So a timeout is unknown, unless
       # the AMQP port is silent too, which is curl's exit code 28.
       serves() {
-        timeout 3 sh -c "$RABBITMQ_FUNCTIONS holds 'Leads()'"
+        timeout 3 sh -c "$RABBITMQ_FUNCTIONS holds 'Leads()'" &
+        wait $!
         code=$?
         [ $code = 124 ] || return $code
+        # Erlang ignores SIGTERM while it starts. The pause lets with_cookie remove its folder.
+        sleep 0.3
+        kill -s KILL -- -$! 2>/dev/null || :
         curl -s -m 1 --noproxy '*' "http://127.0.0.1:${RABBITMQ_NODE_PORT:-5672}" >/dev/null
         if [ $? = 28 ]; then return 1; else return 125; fi
       }

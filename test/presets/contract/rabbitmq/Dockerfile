@@ -2,7 +2,8 @@
 ARG BASE
 FROM ${BASE}
 RUN apt-get update && apt-get install -y --no-install-recommends openssl rabbitmq-server python3-pika
-RUN rm -rf /var/lib/rabbitmq/.erlang.cookie /var/lib/rabbitmq/mnesia && mkdir -p /etc/rabbitmq/conf.d \
+# The official image has no erl_call on its PATH.
+RUN rm -rf /usr/bin/erl_call /var/lib/rabbitmq/.erlang.cookie /var/lib/rabbitmq/mnesia && mkdir -p /etc/rabbitmq/conf.d \
  && printf 'loopback_users.guest = false\nlog.console = true\n' >/etc/rabbitmq/conf.d/10-defaults.conf
 ENV PATH=/usr/lib/rabbitmq/bin:$PATH HOME=/var/lib/rabbitmq LANG=C.UTF-8 RABBITMQ_LOGS=-
 VOLUME /var/lib/rabbitmq
