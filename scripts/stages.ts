@@ -3,6 +3,7 @@ import { delimiter, dirname, resolve } from 'node:path'
 import { $, type Options, type ProcessOutput, type ProcessPromise, type Shell } from 'zx/core'
 import { handSignalsOn, tied } from '../bootstrap/child.mjs'
 import { summary, type Counts } from './summary.ts'
+import { stopSignals } from '../harness/host/stop-signals.ts'
 
 /** When progress is first printed, and how often after that. On a terminal the line is updated every second. */
 const firstSignMs = 1_000
@@ -21,7 +22,7 @@ const done: { name: string; ms: number; ended: string }[] =
 let underWay = 0
 
 const interrupts = new AbortController()
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interrupts.abort(new Interrupted('interrupted')))
+for (const signal of stopSignals) process.on(signal, () => interrupts.abort(new Interrupted('interrupted')))
 
 /** Aborted by Ctrl-C, for work that a script does in its own process. */
 export const interrupted: AbortSignal = interrupts.signal

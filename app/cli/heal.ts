@@ -11,7 +11,7 @@ import { wasKilled } from '../../harness/engine/private.ts'
 import { endOwners, endProcesses, healRun, tasksForPerson, type HealReport } from '../../harness/leases/heal.ts'
 import { Journal, noted, openLeases } from '../../harness/leases/journal.ts'
 import { healingLimitMs } from '../../harness/leases/limits.ts'
-import { isAlive } from '../../harness/host/process-identity.ts'
+import { isAlive, type ProcessIdentity } from '../../harness/host/process-identity.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { registeredRuns, unregisterRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -74,7 +74,12 @@ export function requireHealed({ left }: HealReport): void {
 /** Heals every registered run whose processes are gone. */
 export async function healRuns(target: string | undefined, say: (line: string) => void): Promise<HealReport> {
   const name = target !== undefined && isPath(target) ? readTargetName(target) : target
-  const runs = registeredRuns().filter(run => name === undefined || run.target === name)
+  const runs = (): RegisteredRun[] => registeredRuns().filter(run => name === undefined || run.target === name)
+  // A CI server may start its cleanup step while the cancelled run still heals, and kill that run after the step.
+  for (const entry of runs().filter(({ stopping, harness }) => stopping && isAlive(harness))) {
+    say(`${entry.run} was interrupted: waiting for it (process ${entry.harness.pid}) to finish`)
+    await waitForHealer(entry.harness, entry)
+  }
   const reports: HealReport[] = []
   // If the private engine was killed, its twins can only be found and healed once it runs again. If it cannot start,
   // the other clusters are still healed.
@@ -85,7 +90,7 @@ export async function healRuns(target: string | undefined, say: (line: string) =
         left: [`twins in the private container engine, which was killed and does not restart: ${messageOf(error)}`],
       }),
     )
-  for (const run of runs) reports.push(await healOne(run, say))
+  for (const run of runs()) reports.push(await healOne(run, say))
   reports.push(...(await removeAbandoned(name, say)))
   for (const folder of removeAbandonedBrowserFolders()) {
     reports.push({ healed: [`removed ${folder}, left by a killed browser`], left: [] })
@@ -119,9 +124,7 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
   for (const task of tasksOf(entry)) say(`${run}: ${task}`)
   if (guardian && isAlive(guardian)) {
     say(`${run}: waiting for its guardian (cleanup process ${guardian.pid}) to finish`)
-    // Give the guardian as long as healing may take.
-    const limit = performance.now() + healsWithinMs(entry)
-    while (isAlive(guardian) && performance.now() < limit) await pause(200)
+    await waitForHealer(guardian, entry)
   }
   const { contextPath } = healingFilesOf(entry)
   if (!existsSync(contextPath)) {
@@ -141,6 +144,12 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
   dropOriginals()
   if (report.left.length === 0 && report.healed.length === 0) say(`${run}: nothing left to heal`)
   return report
+}
+
+/** Waits until the process exits, for as long as healing the run may take. */
+async function waitForHealer(healer: ProcessIdentity, run: RegisteredRun): Promise<void> {
+  const limit = performance.now() + healsWithinMs(run)
+  while (isAlive(healer) && performance.now() < limit) await pause(200)
 }
 
 function tasksOf(run: RegisteredRun): string[] {

@@ -31,11 +31,11 @@ function ownError(error: unknown): ExitCode {
 }
 process.on('uncaughtException', error => process.exit(ownError(error)))
 
-// The reader may close the pipe early, as in `haywire list | head`.
+// The reader may close the pipe, as in `haywire heal | head`, or the terminal may be gone. The command must still heal.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code !== 'EPIPE') throw error
-  process.exit()
+  if (!['EPIPE', 'ECONNRESET', 'EIO'].includes(error.code ?? '')) throw error
 })
+process.stderr.on('error', () => undefined)
 
 try {
   await program.parseAsync(args, { from: 'user' })

@@ -12,6 +12,7 @@ import { plain } from '../../reports/redact.ts'
 import { hideSecretsOf, redactWrites } from '../targets/console-secrets.ts'
 import { healingOf } from './healing.ts'
 import { redactRun } from '../targets/redaction.ts'
+import { stopSignals } from '../../harness/host/stop-signals.ts'
 
 const [contextPath = '', pid = '', startTime = ''] = process.argv.slice(2)
 const context = readRunContext(contextPath)
@@ -23,7 +24,7 @@ const access = accessTo(context.target)
 const say = (text: string): void => noted(() => process.stderr.write(`${new Date().toISOString()} ${text}\n`))
 
 // Ignore signals: the guardian must outlive the harness to heal whatever it leaves.
-for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
+for (const signal of stopSignals)
   process.on(signal, () => say(`${signal} ignored: the guardian ends when the run does`))
 // The harness reads only the first line.
 process.stdout.on('error', () => undefined)

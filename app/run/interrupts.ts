@@ -1,6 +1,9 @@
-// Handles Ctrl-C and `haywire stop`: the first interrupt heals and stops, and a second Ctrl-C exits without healing.
+// Heals and stops on a signal, on lost output or on `haywire stop`; only a further Ctrl-C exits without healing.
 import { stoppedSince } from '../../harness/host/stopped.ts'
 import { ExitError, exitCodes } from '../exit.ts'
+import { markOwnRunsStopping } from '../../harness/host/run-registry.ts'
+import { stopSignals } from '../../harness/host/stop-signals.ts'
+import { noted } from '../../harness/leases/journal.ts'
 
 /** Under npx one Ctrl-C arrives twice, from the terminal and from npm. Two real key presses are further apart. */
 const sameSignalMs = 300
@@ -27,30 +30,40 @@ export function listenForInterrupts(
   const abandon = new AbortController()
   let last = -Infinity
   let signalled = false
+  const healAndStop = (cause: string, hint = ''): void => {
+    noted(markOwnRunsStopping)
+    say(`\n${cause}: healing all faults, then stopping.${hint}`)
+    interrupt.abort(new Error(`interrupted by ${cause}`))
+  }
   const onSignal = (name: NodeJS.Signals): void => {
+    // CI servers follow up with SIGTERM, and a lost terminal sends SIGHUP twice. Neither asks to leave the faults.
+    if (signalled && name !== 'SIGINT') return
     const since = performance.now() - last
     last = performance.now()
     if (since < sameSignalMs) return
     if (signalled) return abandon.abort(new Error(`${name} for the second time`))
     signalled = true
-    say(`\n${name}: healing all faults, then stopping. Press Ctrl-C again to exit without healing.`)
-    interrupt.abort(new Error(`interrupted by ${name}`))
+    healAndStop(name, name === 'SIGINT' ? ' Press Ctrl-C again to exit without healing.' : '')
+  }
+  const onLostOutput = (): void => {
+    if (!interrupt.signal.aborted) healAndStop('lost output')
   }
   const polling = setInterval(() => {
     if (!stoppedSince()) return
     clearInterval(polling)
-    say('\nhaywire stop: healing all faults, then stopping.')
-    interrupt.abort(new Error('interrupted by haywire stop'))
+    healAndStop('haywire stop')
   }, pollEveryMs).unref()
-  process.on('SIGINT', onSignal)
-  process.on('SIGTERM', onSignal)
+  const outputs = [process.stdout, process.stderr]
+  for (const signal of stopSignals) process.on(signal, onSignal)
+  for (const output of outputs) output.on('error', onLostOutput)
   return {
     interrupted: interrupt.signal,
     abandoned: abandon.signal,
     stop() {
       clearInterval(polling)
-      process.off('SIGINT', onSignal)
-      process.off('SIGTERM', onSignal)
+      // A follow-up signal must not cut the remaining cleanup short either.
+      for (const signal of signalled ? (['SIGINT'] as const) : stopSignals) process.off(signal, onSignal)
+      for (const output of outputs) output.off('error', onLostOutput)
     },
   }
 }

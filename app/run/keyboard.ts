@@ -48,6 +48,8 @@ export function listenToKeyboard(terminal: Terminal, presenter: Presenter, scree
     echo()
   }
 
+  // A lost terminal fails every read and change of mode. Its SIGHUP ends the run.
+  terminal.on('error', () => undefined)
   emitKeypressEvents(terminal)
   terminal.setRawMode(true)
   terminal.on('keypress', hear)

@@ -16,6 +16,7 @@ import { SampleWriter } from '../../harness/probes/samples.ts'
 import { watchFromHere } from '../../harness/probes/from-here.ts'
 import { resolveNames } from '../../harness/host/host-names.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
+import { ignoreStopSignals } from '../../harness/host/stop-signals.ts'
 
 /** A GUI's logout may take several seconds. After this time the process exits anyway. */
 const endLimitMs = 12_000
@@ -50,9 +51,8 @@ const watching = watchFromHere({
 })
 
 process.stdin.resume().once('end', () => void end())
-process.once('SIGTERM', () => void end())
-// Ignore Ctrl-C: the probes must keep recording while the harness heals.
-process.on('SIGINT', () => undefined)
+// The probes must keep recording while the harness heals.
+ignoreStopSignals()
 process.stdout.on('error', () => undefined)
 process.stdout.write('ready\n')
 

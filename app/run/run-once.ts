@@ -159,7 +159,11 @@ export async function runOnce(options: RunOptions): Promise<{
   const runner = options.runner?.(context) ?? startRunner(contextPath, runDir)
   const unused = (error: unknown): never => {
     runner.kill()
-    throw error
+    // A signal to every process of a job also ends the helpers that are still loading.
+    if (!interrupted.aborted) throw error
+    throw new ExitError(exitCodes.interrupted, `${messageOf(interrupted.reason)} before the first fault`, {
+      cause: error,
+    })
   }
   await using _lock = await holdCluster(context, access).catch(unused)
   const journal = new Journal(context.journalPath)

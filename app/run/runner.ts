@@ -5,6 +5,7 @@ import { beginChannel, interruptChannel, paceChannel } from '../../harness/run-c
 import type { FromPresenter, ToPresenter } from '../scenario/pauses.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 import { tell } from './thread.ts'
+import { ignoreStopSignals } from '../../harness/host/stop-signals.ts'
 
 /** Messages from the command: start; heal and stop; continue after a pause. */
 export type ToRunner = 'begin' | 'interrupt' | { goOn: FromPresenter }
@@ -61,7 +62,8 @@ async function runScenarios(contextPath: string): Promise<void> {
     experimental: { viteModuleRunner: false },
     testTimeout: 0,
     hookTimeout: 0,
-    reporters: ['default', { onTestCaseResult: tellEnding }],
+    // By `onInit`, Vitest has added signal listeners that would exit without healing.
+    reporters: ['default', { onInit: ignoreStopSignals, onTestCaseResult: tellEnding }],
     provide: { contextPath },
   })
   const modules = vitest.state.getTestModules()

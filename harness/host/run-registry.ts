@@ -15,6 +15,8 @@ export interface RegisteredRun {
   /** the process that owns the faults */
   harness: ProcessIdentity
   guardian?: ProcessIdentity
+  /** it was interrupted, and exits once it has healed */
+  stopping?: true
 }
 
 export function registerRun(entry: RegisteredRun): void {
@@ -23,6 +25,11 @@ export function registerRun(entry: RegisteredRun): void {
   const temporary = join(directory(), `.${process.pid}.tmp`)
   writeFileSync(temporary, `${JSON.stringify(entry, null, 2)}\n`)
   renameSync(temporary, pathOf(entry))
+}
+
+/** Makes `haywire heal` wait for the runs of this process instead of skipping them. */
+export function markOwnRunsStopping(): void {
+  for (const entry of registeredRuns()) if (entry.harness.pid === process.pid) registerRun({ ...entry, stopping: true })
 }
 
 export function unregisterRun(entry: Pick<RegisteredRun, 'run' | 'contextPath'>): void {

@@ -12,6 +12,7 @@ import { messageOf } from '../../../harness/text/error-text.ts'
 import { exitCodes } from '../../exit.ts'
 import { projectRoot } from '../../project.ts'
 import { startMark } from './copy.ts'
+import { ignoreStopSignals } from '../../../harness/host/stop-signals.ts'
 
 const [socketPath = '', name = ''] = process.argv.slice(2)
 const container = dockerClient({ socketPath }).getContainer(name)
@@ -19,7 +20,7 @@ const say = (line: string): void => void process.stderr.write(`${line}\n`)
 const ownRuns = (): RegisteredRun[] => registeredRuns().filter(run => run.contextPath.startsWith(`${process.cwd()}/`))
 
 // It must outlive both the container and the command that reads its output.
-for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => undefined)
+ignoreStopSignals()
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined)
 
 const removed = container.wait({ condition: 'removed' }) as Promise<{ StatusCode: number }>

@@ -3,11 +3,12 @@ import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { isAlive } from '../../../harness/host/process-identity.ts'
 import { attachmentOf, openRunsOn, release, type Attachment } from './attachment.ts'
+import { ignoreStopSignals } from '../../../harness/host/stop-signals.ts'
 
 const [target = '', id] = process.argv.slice(2)
 
 // It must outlive the harness.
-for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => undefined)
+ignoreStopSignals()
 process.stdout.on('error', () => undefined).write('ready\n')
 await once(process.stdin.resume(), 'end')
 

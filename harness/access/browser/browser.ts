@@ -10,6 +10,7 @@ import { makeBrowserFolder } from './browser-folder.ts'
 import { knownAddressOf, knownNames } from '../../host/host-names.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { withoutProxies } from '../../host/proxies.ts'
+import { stopSignals } from '../../host/stop-signals.ts'
 
 /**
  * Preferred, as a headless shell needs half the startup time and CPU of a full browser. Debian's command of that name
@@ -37,13 +38,13 @@ const running = new Set<KeptBrowser>()
 
 /** For a command that has nothing to heal: Ctrl-C first logs out of every GUI, and then ends the process as usual. */
 export function logOutOnInterrupt(): Disposable {
-  const stop = (): void => void process.off('SIGINT', end).off('SIGTERM', end)
+  const stop = (): void => stopSignals.forEach(signal => process.off(signal, end))
   const end = (signal: NodeJS.Signals): void =>
     void Promise.allSettled([...running].map(browser => browser.close())).then(() => {
       stop()
       process.kill(process.pid, signal)
     })
-  process.on('SIGINT', end).on('SIGTERM', end)
+  for (const signal of stopSignals) process.on(signal, end)
   return { [Symbol.dispose]: stop }
 }
 
