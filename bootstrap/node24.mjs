@@ -37,7 +37,12 @@ export function findFile(path) {
 
 /** Enables the compile cache for this process and its children, which halves their startup time. */
 export function keepCompiledCode() {
-  process.env.NODE_COMPILE_CACHE ??= join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'haywire', 'node')
+  try {
+    process.env.NODE_COMPILE_CACHE ??= join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'haywire', 'node')
+  } catch {
+    // A user without a home folder gets no cache.
+    return
+  }
   nodeModule.enableCompileCache?.(process.env.NODE_COMPILE_CACHE)
 }
 

@@ -5,6 +5,7 @@ import { EngineUnfit } from '../../harness/engine/unfit.ts'
 import { ExitError, exitCodes, type ExitCode } from '../exit.ts'
 import { withCurrentCommand } from './old-names.ts'
 import { buildProgram } from './program.ts'
+import { unusableFolderAdvice } from './unusable-folder.ts'
 
 const args = withCurrentCommand(process.argv.slice(2))
 const program = await buildProgram(args)
@@ -40,12 +41,14 @@ process.stderr.on('error', () => undefined)
 try {
   await program.parseAsync(args, { from: 'user' })
 } catch (error) {
+  const advice = unusableFolderAdvice(error)
   if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? exitCodes.pass : exitCodes.usage
   else if (error instanceof ExitError) {
     if (error.message !== '') process.stderr.write(`haywire: ${error.message}\n`)
     process.exitCode = error.code
-  } else if (error instanceof EngineUnfit) {
-    process.stderr.write(`haywire: ${error.message}\n`)
+  } else if (error instanceof EngineUnfit || advice) {
+    process.stderr.write(`haywire: ${(error as Error).message}\n`)
     process.exitCode = exitCodes.unfit
   } else process.exitCode = ownError(error)
+  if (advice) process.stderr.write(`${advice}\n`)
 }

@@ -1,11 +1,11 @@
 // Lets a run's processes confirm that they still own a shared cluster before they inject or heal a fault.
-import { userInfo } from 'node:os'
 import { textOf } from '../../harness/text/error-text.ts'
 import type { Ownership } from '../../harness/leases/ownership.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import { fleetUrl, openDatabase, type Database } from './database.ts'
 import { holdSeconds, holdToHeal, renewHold, type Hold } from './labs.ts'
 import { packed } from './left-behind.ts'
+import { userAccount } from '../../harness/host/user.ts'
 
 /** How often the journal is checked for changes to publish to the fleet. */
 const pollEveryMs = 500
@@ -14,7 +14,7 @@ export const renewEveryMs = (holdSeconds * 1000) / 4
 
 /** The login name that reservations use, also under sudo. */
 export function person(): string {
-  return process.env.SUDO_USER || userInfo().username
+  return process.env.SUDO_USER || userAccount().username
 }
 
 export class SharedLab implements Ownership, AsyncDisposable {

@@ -1,5 +1,5 @@
 // Creates and finds run folders, and never overwrites one.
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { HistoryError } from '../../harness/history/history.ts'
 import { hasResult, readConcluded } from '../../reports/index.ts'
@@ -7,6 +7,7 @@ import type { RunFile } from '../../reports/run-file.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { runsDir } from '../project.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 
 /** Creates `out`, or `runs/<UTC>-<name>/` by default. Throws ExitError 2 if `out` is not empty. */
 export function makeRunFolder({ name, out, at = new Date() }: { name: string; out?: string; at?: Date }): string {
@@ -93,8 +94,15 @@ export function markLatest(dir: string): void {
   if (dirname(dir) === runsDir()) linkLatest(dir)
 }
 
+/** Replaces only a link, because a folder or file of that name is the user's. The run does not need the link. */
 function linkLatest(dir: string): void {
   const link = join(dirname(dir), 'latest')
-  rmSync(link, { force: true })
-  symlinkSync(basename(dir), link)
+  try {
+    if (lstatSync(link, { throwIfNoEntry: false })?.isSymbolicLink()) rmSync(link, { force: true })
+    symlinkSync(basename(dir), link)
+  } catch (error) {
+    const isTaken = (error as NodeJS.ErrnoException).code === 'EEXIST'
+    const why = isTaken ? 'a folder or file has that name. Move it away to get the link back.' : messageOf(error)
+    process.stderr.write(`${link} does not link to this run: ${why}\n`)
+  }
 }

@@ -1,14 +1,16 @@
 // Locks a cluster for one run at a time, because two runs would each see the other's faults as failures.
 import { mkdirSync, openSync, closeSync, readFileSync, rmSync, writeSync } from 'node:fs'
-import { hostname, userInfo } from 'node:os'
+import { hostname } from 'node:os'
 import { dirname, join } from 'node:path'
 import { quote, type Access, type Shell } from '../../harness/access.ts'
-import { limited } from '../../harness/time/deadline.ts'
+import { aborted, limited } from '../../harness/time/deadline.ts'
 import { identityOf, isAlive } from '../../harness/host/process-identity.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import { stateDir } from '../../harness/host/state.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { hasRootShell } from '../../harness/target/target.ts'
+import { userAccount } from '../../harness/host/user.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 
 interface Holder {
   run: string
@@ -54,7 +56,7 @@ export async function holdCluster(
     runDir,
     pid: process.pid,
     startTime: identityOf(process.pid)?.startTime ?? '',
-    user: `${userInfo().username}@${hostname()}`,
+    user: `${userAccount().username}@${hostname()}`,
     since: new Date().toISOString(),
     ...(epoch === undefined ? {} : { epoch }),
   }
@@ -73,7 +75,9 @@ export async function holdCluster(
         `${holder.run}, of ${holder.user} since ${holder.since}${epoch === undefined ? '' : `, epoch ${epoch}`}`,
         over.signal,
         epoch,
-      )
+      ).catch((cause: unknown) => {
+        throw cause instanceof ExitError ? cause : notAnswering(node.name, cause)
+      })
   } catch (error) {
     release()
     throw error
@@ -92,19 +96,19 @@ async function holdNode(
   const held = Promise.withResolvers<void>()
   const keep = `echo ${quote(who)} > ${lockOnNode}; echo held; cat > /dev/null; rm -f ${lockOnNode}`
   using limit = limited(takeLimitMs, over)
-  const { ended } = await shell.stream(
+  const started = shell.stream(
     `exec flock --nonblock --conflict-exit-code ${heldByOther} ${lockOnNode} sh -c ${quote(keep)}`,
     { onLine: () => held.resolve(), signal: over },
   )
-  limit.signal.addEventListener('abort', () => held.reject(limit.signal.reason as Error), { once: true })
   const code = await Promise.race([
     held.promise,
-    ended.then(({ code, error }) => (error ? Promise.reject(error) : code)),
+    aborted(limit.signal),
+    started.then(({ ended }) => ended).then(({ code, error }) => (error ? Promise.reject(error) : code)),
   ])
   if (code === undefined) return
   if (code !== heldByOther)
     throw new ExitError(exitCodes.unfit, `${node} cannot be locked for this run: flock on ${lockOnNode} exited ${code}`)
-  const { stdout } = await shell.run(`cat ${lockOnNode}`)
+  const { stdout } = await shell.run(`cat ${lockOnNode}`, { timeoutMs: takeLimitMs })
   const other = /, epoch (\d+)\s*$/.exec(stdout)?.[1]
   if (isPast(other === undefined ? undefined : Number(other), epoch)) {
     await shell.run(endHolders(lockOnNode), { timeoutMs: takeLimitMs, signal: over })
@@ -113,6 +117,15 @@ async function holdNode(
   throw new ExitError(
     exitCodes.unfit,
     `the node ${node} is locked by another run: ${stdout.trim()}. Wait for it, or stop it.`,
+  )
+}
+
+function notAnswering(node: string, cause: unknown): ExitError {
+  return new ExitError(
+    exitCodes.unfit,
+    `${node} did not confirm the lock ${lockOnNode} (${messageOf(cause)}), so the run did not start. ` +
+      'Check that the node responds to commands, and run again.',
+    { cause },
   )
 }
 

@@ -233,7 +233,13 @@ export async function generateAllureReport(runDir: string): Promise<AllureReport
       ],
       {
         timeout: generateLimitMs,
-        env: { ...process.env, ALLURE_NO_ANALYTICS: 'true', JAVA_OPTS: `${quickStart} ${process.env.JAVA_OPTS ?? ''}` },
+        env: {
+          ...process.env,
+          // Java decodes paths by the locale, and that of a CI job may be unset or not installed.
+          LC_ALL: 'C.UTF-8',
+          ALLURE_NO_ANALYTICS: 'true',
+          JAVA_OPTS: `${quickStart} ${process.env.JAVA_OPTS ?? ''}`,
+        },
       },
     )
   } catch (error) {

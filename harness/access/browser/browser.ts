@@ -11,6 +11,7 @@ import { knownAddressOf, knownNames } from '../../host/host-names.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { withoutProxies } from '../../host/proxies.ts'
 import { stopSignals } from '../../host/stop-signals.ts'
+import { socketFolder } from '../../host/socket-folder.ts'
 
 /**
  * Preferred, as a headless shell needs half the startup time and CPU of a full browser. Debian's command of that name
@@ -157,7 +158,10 @@ function optionsFor(executablePath: string, folder: string): LaunchOptions {
     handleSIGINT: false,
     handleSIGTERM: false,
     handleSIGHUP: false,
-    env: { ...withoutProxies(), TMPDIR: folder },
+    env: {
+      ...withoutProxies(),
+      TMPDIR: socketFolder(folder, { socket: '.org.chromium.Chromium.XXXXXX/SingletonSocket' }),
+    },
     args: [
       '--disable-gpu',
       '--disable-background-networking',

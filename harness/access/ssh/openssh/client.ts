@@ -2,13 +2,15 @@
 // process that started it, even after kill -9.
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir, userInfo } from 'node:os'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { AccessError } from '../../../access.ts'
 import type { OpenSshHost } from '../../../target/target.ts'
 import { fileOf, readSecret } from '../../secrets.ts'
 import type { AnsweringLogin } from '../session.ts'
 import { hostArguments } from './host.ts'
+import { userAccount } from '../../../host/user.ts'
+import { socketFolder } from '../../../host/socket-folder.ts'
 
 export type OpenSshLogin = OpenSshHost &
   Pick<AnsweringLogin, 'answers' | 'hostKey' | 'privateKey' | 'passphrase' | 'password' | 'openSsh'>
@@ -59,7 +61,9 @@ const keptCharacters = 8192
 /** `optionsIn` gives further arguments of `ssh`, and may refer to the client's private folder. */
 export function startClient(to: OpenSshLogin, optionsIn: (folder: string) => string[]): RunningClient {
   const [destination, config, secrets] = [hostArguments(to), configOf(to), secretsOf(to)]
-  const folder = mkdtempSync(join(tmpdir(), 'haywire-ssh-'))
+  // OpenSSH first binds its control socket under a name with a random suffix.
+  const parent = socketFolder(tmpdir(), { socket: 'haywire-ssh-XXXXXX/socket.XXXXXXXXXXXXXXXX' })
+  const folder = mkdtempSync(join(parent, 'haywire-ssh-'))
   const file = (name: string, text: string): string => {
     writeFileSync(join(folder, name), text, { mode: 0o600 })
     return join(folder, name)
@@ -113,7 +117,7 @@ export function startClient(to: OpenSshLogin, optionsIn: (folder: string) => str
 export const pinnedName = 'haywire-node'
 
 function configOf({ config }: OpenSshHost): string {
-  if (config === undefined) return `${overrides}Include "${userInfo().homedir}/.ssh/config" /etc/ssh/ssh_config\n`
+  if (config === undefined) return `${overrides}Include "${userAccount().homedir}/.ssh/config" /etc/ssh/ssh_config\n`
   try {
     return overrides + readFileSync(config, 'utf8')
   } catch (cause) {
