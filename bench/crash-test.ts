@@ -1,18 +1,8 @@
-// `npm run crash-test -- --times 100`: kills parts of Haywire, fills its disk or hangs its SSH at random moments.
+// `npm run crash-test -- --times 100`: kills parts of Haywire, fills its disk, hangs its SSH or cancels its job.
 // Nothing may be left behind, a run that lost its probes must not pass, and the next clean run must pass.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import {
-  closeSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-} from 'node:fs'
+import { appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -31,12 +21,18 @@ import { saySeconds } from '../harness/time/duration.ts'
 
 const { values } = parseArgs({
   options: {
-    times: { type: 'string', default: '10' },
+    times: { type: 'string' },
+    only: { type: 'string' },
     seed: { type: 'string', default: String(Date.now() % 100_000) },
     every: { type: 'string', default: '5' },
   },
 })
-const [times, seed, cleanEvery] = [Number(values.times), Number(values.seed), Number(values.every)]
+const known = Object.keys(troubles)
+const chosen = values.only?.split(',') ?? known
+if (chosen.some(name => !known.includes(name))) throw new Error(`--only takes some of ${known.join(',')}`)
+/** By default, each trouble strikes during a fault, and two also while a run starts. */
+const usualTimes = chosen.length + 2
+const [times, seed, cleanEvery] = [Number(values.times ?? usualTimes), Number(values.seed), Number(values.every)]
 
 /** The size of the run's disk: about ten times what a run needs. */
 const diskMiB = 512
@@ -53,7 +49,7 @@ const wrong: string[] = []
 say(`crash test: ${times} trials, seed ${seed}`)
 for (let trial = 1; trial <= times; trial += 1) {
   const scenario = pick(scenarios)
-  const plan = trialAt(trial - 1, random)
+  const plan = trialAt(trial - 1, random, chosen)
   const what = `trial ${trial}: ${plan.trouble}, ${saySeconds(plan.afterMs, 1)} after ${plan.since} of ${scenario}`
   const faults = await runTrial(trial, scenario, plan).catch((error: unknown) => [String(error)])
   if (interrupted.aborted) break
@@ -102,6 +98,11 @@ async function struck(run: Run, trial: number, plan: Trial): Promise<string[]> {
   if (hit === undefined) faults.push('nothing was hit, so the trial proves nothing')
   else if (code === 0 && !trouble.mayPass) faults.push('the run passed although it was disrupted')
   if (code === exitCodes.failed) faults.push('the run blamed the cluster for a fault in Haywire')
+  if (trouble.interrupts && plan.since === 'the first fault' && code !== null) {
+    if (code !== exitCodes.interrupted) faults.push(`expected exit ${exitCodes.interrupted}, got ${code}`)
+    for (const report of ['run.json', 'junit.xml', 'report.html'])
+      if (!existsSync(join(run.folder, report))) faults.push(`${report} was not written`)
+  }
   // Give the guardian time to heal.
   for (const limit = Date.now() + endsWithinMs; processesOf(run.context).length > 0 && Date.now() < limit;)
     await pause(200)
@@ -128,14 +129,14 @@ async function struck(run: Run, trial: number, plan: Trial): Promise<string[]> {
 
 function start(scenario: string, { folder, log: name }: { folder: string; log: string }, more: string[] = []): Run {
   const path = join(scratch, `${name}.log`)
-  const log = openSync(path, 'a')
   const args = scenario === 'heal' ? ['heal'] : ['run', scenario, '--out', folder, ...more]
   const child = spawn(process.execPath, [join(projectRoot, 'app/cli/main.ts'), ...args], {
     cwd: projectRoot,
     detached: true,
-    stdio: ['ignore', log, log],
+    stdio: ['ignore', 'pipe', 'pipe'],
   })
-  closeSync(log)
+  const outputs = [child.stdout, child.stderr]
+  for (const output of outputs) output.on('data', (text: Buffer) => appendFileSync(path, text))
   if (scenario !== 'heal') handSignalsOn(child)
   return {
     pid: child.pid ?? 0,
@@ -145,7 +146,8 @@ function start(scenario: string, { folder, log: name }: { folder: string; log: s
     journal: join(folder, 'journal.jsonl'),
     isOver: () =>
       interrupted.aborted || (child.exitCode ?? child.signalCode) !== null || existsSync(join(folder, 'run.json')),
-    ended: once(child, 'exit').then(([code]) => code as number | null),
+    closeOutput: () => outputs.forEach(output => output.destroy()),
+    ended: once(child, 'close').then(([code]) => code as number | null),
   }
 }
 

@@ -33,13 +33,18 @@ export interface Usage {
 /** Linux reports CPU time in these ticks on every architecture that Node supports. */
 const tickMs = 10
 
-/** What a process and all its descendants use. */
-export function usageBelow(root: number): Usage {
+/** A process and all its descendants, parents first. */
+export function familyOf(root: number): number[] {
   const children = Map.groupBy(pids(), parentOf)
   const family = new Set([root])
   for (const pid of family) for (const child of children.get(pid) ?? []) family.add(child)
+  return [...family]
+}
+
+/** What a process and all its descendants use. */
+export function usageBelow(root: number): Usage {
   const usage = { cpuMs: 0, megabytes: 0 }
-  for (const pid of family) {
+  for (const pid of familyOf(root)) {
     for (const ticks of statOf(pid).slice(11, 15)) usage.cpuMs += Number(ticks) * tickMs
     usage.megabytes += (Number(/^Pss:\s+(\d+)/m.exec(read(`/proc/${pid}/smaps_rollup`))?.[1] ?? 0) * 1024) / 1e6
   }

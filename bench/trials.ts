@@ -13,8 +13,7 @@ const withinMs = { 'the first fault': 5_000, 'the start': 50_000 }
 const everyMs = 200
 
 /** Takes the troubles in turn: one round during the cluster's first fault, and the next while the run starts. */
-export function trialAt(index: number, random: () => number): Trial {
-  const names = Object.keys(troubles)
+export function trialAt(index: number, random: () => number, names = Object.keys(troubles)): Trial {
   const since = Math.floor(index / names.length) % 2 === 0 ? 'the first fault' : 'the start'
   return { trouble: names[index % names.length] ?? '', since, afterMs: Math.round(random() * withinMs[since]) }
 }

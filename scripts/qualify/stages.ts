@@ -87,7 +87,7 @@ export const releaseStages: Stage[] = [
   { name: 'hosts', title: 'An ordinary user on Debian testing', items: [scriptItem(['hosts'], 60)] },
   { name: 'kubernetes', title: 'etcd and Patroni on Kubernetes', items: [scriptItem(['kubernetes'], 60)] },
   { name: 'demo-vm', title: 'The DRBD pair on virtual machines', items: [scriptItem(['demo-vm'], 40)] },
-  { name: 'crash-test', title: 'Faults in Haywire itself', items: [scriptItem(['crash-test'], 30)] },
+  { name: 'crash-test', title: 'Faults in Haywire itself', items: [scriptItem(['crash-test'], 45)] },
   {
     name: 'benchmarks',
     title:
