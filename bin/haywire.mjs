@@ -2,12 +2,21 @@
 // Starts the `haywire` command under Node 24, whichever Node version runs this file, and passes on its exit status.
 import { existsSync } from 'node:fs'
 import { endLike, runChild } from '../bootstrap/child.mjs'
-import { findFile, findNode24, keepCompiledCode, lacksNode24, packageRoot, skipShellRc } from '../bootstrap/node24.mjs'
+import {
+  ensureHome,
+  findFile,
+  findNode24,
+  keepCompiledCode,
+  lacksNode24,
+  packageRoot,
+  skipShellRc,
+} from '../bootstrap/node24.mjs'
 
 // A checkout runs from source. An installed package has only compiled code.
 const source = `${packageRoot}app/cli/main.ts`
 const main = existsSync(source) ? source : `${packageRoot}dist/app/cli/main.js`
 const node = findNode24()
+ensureHome()
 keepCompiledCode()
 skipShellRc()
 if (!findFile('commander')) {

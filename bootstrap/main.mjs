@@ -1,7 +1,7 @@
 // Runs the npm scripts from a fresh clone: installs the packages if needed, then runs scripts/NAME.ts under Node 24.
 // This file itself works with Node 20 and no packages.
 import { runChild, endLike } from './child.mjs'
-import { findNode24, keepCompiledCode, lacksNode24, packageRoot, skipShellRc } from './node24.mjs'
+import { ensureHome, findNode24, keepCompiledCode, lacksNode24, packageRoot, skipShellRc } from './node24.mjs'
 import { readIfThere, whyStale } from './packages.mjs'
 
 /** In ms. */
@@ -9,6 +9,7 @@ const signOfLifeEvery = 10_000
 
 const [name, ...args] = process.argv.slice(2)
 process.chdir(packageRoot)
+ensureHome()
 keepCompiledCode()
 skipShellRc()
 const stale = whyStale(readIfThere('package-lock.json'), readIfThere('node_modules/.package-lock.json'))

@@ -35,14 +35,18 @@ export function findFile(path) {
   }
 }
 
+/** Without `HOME` and an entry in /etc/passwd, `homedir()` throws, also in dependencies. Docker sets `/` then. */
+export function ensureHome() {
+  try {
+    homedir()
+  } catch {
+    process.env.HOME = '/'
+  }
+}
+
 /** Enables the compile cache for this process and its children, which halves their startup time. */
 export function keepCompiledCode() {
-  try {
-    process.env.NODE_COMPILE_CACHE ??= join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'haywire', 'node')
-  } catch {
-    // A user without a home folder gets no cache.
-    return
-  }
+  process.env.NODE_COMPILE_CACHE ??= join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'haywire', 'node')
   nodeModule.enableCompileCache?.(process.env.NODE_COMPILE_CACHE)
 }
 

@@ -1,5 +1,6 @@
 // `haywire container`: runs another command of Haywire in a container, on any engine that the docker command reaches.
 import { findPackageJSON } from 'node:module'
+import { homedir } from 'node:os'
 import { dirname } from 'node:path'
 import { Command, Option } from 'commander'
 import { saying } from '../../harness/engine/progress.ts'
@@ -8,7 +9,6 @@ import { healHint } from './container/heal-hint.ts'
 import { inputsOf } from './container/inputs.ts'
 import { runSession } from './container/session.ts'
 import { collect } from './options.ts'
-import { homeFolder } from '../../harness/host/user.ts'
 
 interface Options {
   env: string[]
@@ -34,7 +34,7 @@ export function containerCommand(): Command {
     .addOption(new Option('--base <image>', 'build on this image instead of node:24-trixie-slim').conflicts('image'))
     .option('--socket <path>', "the engine's socket on its own host (default: /var/run/docker.sock)")
     .action(async (words: string[], options: Options) => {
-      const inputs = inputsOf(words, options, { folder: process.cwd(), home: homeFolder(), environment: process.env })
+      const inputs = inputsOf(words, options, { folder: process.cwd(), home: homedir(), environment: process.env })
       const docker = await openDocker(say)
       const image = options.image ?? (await buildImage(docker, options.base))
       const socket = options.socket ?? docker.socket ?? '/var/run/docker.sock'

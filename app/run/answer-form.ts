@@ -1,5 +1,6 @@
 // Collects an answer on the console, one line at a time: the result, the name, a note and a photo.
 import { existsSync, readFileSync, statSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import type { Answer, Question } from '../../harness/person.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
@@ -12,7 +13,6 @@ import {
   readOutcome,
   readPhoto,
 } from '../../reports/answer.ts'
-import { homeFolder } from '../../harness/host/user.ts'
 
 /** Yields each prompt, and takes the line that was typed for it. */
 export type Form<T> = Generator<{ label: string; problem?: string }, T, string>
@@ -43,7 +43,7 @@ function* field<T>(label: string, read: (typed: string) => T): Form<T> {
 function pathIn(typed: string): string {
   if (existsSync(typed)) return typed
   const bare = /^["'“‘](.*)["'”’]$/.exec(typed)?.[1] ?? typed.replaceAll(/\\(.)/g, '$1')
-  return resolve(bare.replace(/^~(?=\/)/, homeFolder))
+  return resolve(bare.replace(/^~(?=\/)/, homedir))
 }
 
 function photoAt(path: string): Answer['photo'] {

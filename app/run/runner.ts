@@ -6,6 +6,7 @@ import type { FromPresenter, ToPresenter } from '../scenario/pauses.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 import { tell } from './thread.ts'
 import { ignoreStopSignals } from '../../harness/host/stop-signals.ts'
+import { stateDir } from '../../harness/host/state.ts'
 
 /** Messages from the command: start; heal and stop; continue after a pause. */
 export type ToRunner = 'begin' | 'interrupt' | { goOn: FromPresenter }
@@ -47,6 +48,15 @@ function tellEnding(test: TestCase): void {
 }
 
 async function runScenarios(contextPath: string): Promise<void> {
+  // Vitest saves a token there as it starts, and the home folder may be read-only.
+  const { XDG_DATA_HOME: usual } = process.env
+  process.env.XDG_DATA_HOME = stateDir()
+  const onInit = (): void => {
+    if (usual === undefined) delete process.env.XDG_DATA_HOME
+    else process.env.XDG_DATA_HOME = usual
+    // By now, Vitest has added signal listeners that would exit without healing.
+    ignoreStopSignals()
+  }
   const vitest = await startVitest('test', [], {
     root: import.meta.dirname,
     config: false,
@@ -62,8 +72,7 @@ async function runScenarios(contextPath: string): Promise<void> {
     experimental: { viteModuleRunner: false },
     testTimeout: 0,
     hookTimeout: 0,
-    // By `onInit`, Vitest has added signal listeners that would exit without healing.
-    reporters: ['default', { onInit: ignoreStopSignals, onTestCaseResult: tellEnding }],
+    reporters: ['default', { onInit, onTestCaseResult: tellEnding }],
     provide: { contextPath },
   })
   const modules = vitest.state.getTestModules()

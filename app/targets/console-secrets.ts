@@ -1,9 +1,9 @@
 // Keeps the secrets of every target that a command has read out of all that it prints.
+import { homedir } from 'node:os'
 import { isDistinctive, passwordsIn } from '../../harness/text/secrets-in-text.ts'
 import { allSecretsOf, textsIn } from '../../harness/access/secrets.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { redactJson, redactor } from '../../reports/redact.ts'
-import { homeFolder } from '../../harness/host/user.ts'
 
 /** Anything shorter is a part of ordinary words and numbers. */
 const shortestSecret = 6
@@ -15,7 +15,7 @@ let redact = redactor([])
 export function hideSecretsOf(target: Target): void {
   const texts = textsIn(target)
   const written = texts.flatMap(passwordsIn)
-  const needed = [...texts.map(redactor(written)), 'haywire password', homeFolder(), process.cwd(), ...process.argv]
+  const needed = [...texts.map(redactor(written)), 'haywire password', homedir(), process.cwd(), ...process.argv]
   // In a command, only a plain word may be a name.
   const isName = (secret: string): boolean =>
     needed.some(text => text.includes(secret) && !(isDistinctive(secret) && /\s/.test(text)))

@@ -1,7 +1,7 @@
 // Lists the container engines to try, and checks that one runs its containers on this host.
 import { createHash } from 'node:crypto'
+import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { homeFolder } from '../host/user.ts'
 
 export interface HostEnvironment {
   environment: Record<string, string | undefined>
@@ -29,7 +29,7 @@ export function candidates({ environment, readFile }: HostEnvironment): Candidat
 }
 
 function contextHost({ environment, readFile }: HostEnvironment): Candidate | undefined {
-  const folder = environment.DOCKER_CONFIG || join(environment.HOME ?? homeFolder(), '.docker')
+  const folder = environment.DOCKER_CONFIG || join(environment.HOME ?? homedir(), '.docker')
   const name = environment.DOCKER_CONTEXT || field(readFile(join(folder, 'config.json')), 'currentContext')
   if (!name || name === 'default') return undefined
   const description = readFile(

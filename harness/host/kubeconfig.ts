@@ -1,12 +1,12 @@
 // The files from which kubectl reads its contexts.
 import { statSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
 import type { KubernetesAccess } from '../target/target.ts'
-import { homeFolder } from './user.ts'
 
 /** The KUBECONFIG of this shell, with absolute paths. */
 export function ownKubeconfig(): string {
-  const files = (process.env.KUBECONFIG || join(homeFolder(), '.kube', 'config')).split(delimiter).filter(Boolean)
+  const files = (process.env.KUBECONFIG || join(homedir(), '.kube', 'config')).split(delimiter).filter(Boolean)
   return files.map(file => resolve(file)).join(delimiter)
 }
 

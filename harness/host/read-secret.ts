@@ -1,9 +1,9 @@
 // Reads the secret that a reference names: `env:NAME` or `file:/path`.
 import { readFileSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { AccessError } from '../access.ts'
 import type { SecretRef } from '../target/target.ts'
 import { decoded } from '../text/saved-text.ts'
-import { homeFolder } from './user.ts'
 
 /** The secret's value, without the blank lines that editors add to a file. */
 export function readSecret(ref: SecretRef): string {
@@ -28,5 +28,5 @@ export function readSecret(ref: SecretRef): string {
 
 /** The path in a `file:` reference. `~/` is the home folder. */
 export function fileOf(ref: string): string {
-  return ref.replace(/^file:/, '').replace(/^~(?=\/)/, homeFolder)
+  return ref.replace(/^file:/, '').replace(/^~(?=\/)/, homedir)
 }

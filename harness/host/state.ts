@@ -1,7 +1,7 @@
 // Locates Haywire's persistent state: its container engine, twins, locks and the list of runs.
+import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { homeFolder } from './user.ts'
 
 export function stateDir(): string {
-  return join(process.env.XDG_STATE_HOME || join(homeFolder(), '.local', 'state'), 'haywire')
+  return join(process.env.XDG_STATE_HOME || join(homedir(), '.local', 'state'), 'haywire')
 }

@@ -1,4 +1,4 @@
-// Describes the current user, who in a CI container may have neither an entry in /etc/passwd nor `HOME`.
+// Describes the current user, who in a CI container may have no entry in /etc/passwd.
 import { userInfo } from 'node:os'
 
 /** Without an entry, the name is the user id, and the home folder is `/`, as Docker sets it. */
@@ -8,8 +8,4 @@ export function userAccount(): { username: string; homedir: string } {
   } catch {
     return { username: `uid-${process.getuid?.()}`, homedir: '/' }
   }
-}
-
-export function homeFolder(): string {
-  return process.env.HOME || userAccount().homedir
 }

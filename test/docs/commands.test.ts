@@ -51,7 +51,7 @@ function mistakesIn(page: Page): string[] {
         const script = args.slice(1).find(word => !word.startsWith('-')) ?? '…'
         return script in scripts || placeholder.test(script) ? [] : `npm run ${script}: package.json has no such script`
       }
-      if (name !== 'haywire') return []
+      if (name !== 'haywire' && name !== 'node_modules/.bin/haywire') return []
       return mistakesInArguments(program, withCurrentCommand(args)).map(mistake => `${words.join(' ')}: ${mistake}`)
     })
 }
@@ -68,7 +68,7 @@ function commandLinesOf(page: Page): string[] {
   return [...inline, ...inBlocks].filter(line => /\b(?:haywire|npm run) /.test(line))
 }
 
-/** The words of each command in a line, without a prompt, variables, `sudo` or `npx` in front. */
+/** The words of each command in a line, without a prompt, variables, `sudo`, `exec` or `npx` in front. */
 function commandsIn(line: string): string[][] {
   const commands: string[][] = [[]]
   for (const entry of parse(line, name => `$${name}`)) {
@@ -76,7 +76,7 @@ function commandsIn(line: string): string[][] {
     if (typeof entry !== 'string') {
       if ('pattern' in entry) words.push(entry.pattern)
       else commands.push([])
-    } else if (words.length > 0 || !/^(?:\$$|\w+=|sudo$|npx$)/.test(entry)) words.push(entry)
+    } else if (words.length > 0 || !/^(?:\$$|\w+=|sudo$|exec$|npx$)/.test(entry)) words.push(entry)
   }
   return commands
 }

@@ -1,11 +1,11 @@
 // The schema of an SSH login in a target file. It asks `ssh -G` about a login that is left to OpenSSH's client.
+import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import { z } from 'zod'
 import { AccessError } from '../../access.ts'
 import { hostPattern, jumpPattern, routeTo, userPattern } from '../../access/ssh/openssh/host.ts'
 import { secretRef } from '../../access/secrets.ts'
 import type { RootAccess, SshAccess } from '../target.ts'
-import { homeFolder } from '../../host/user.ts'
 
 export const hostKey = z
   .string()
@@ -130,7 +130,7 @@ function withPort({ host, port = 22, ...rest }: Keys): Keys {
 /** The path of the configuration is stored, so that `haywire heal` finds it from any directory and environment. */
 function withRoute(keys: Keys): Keys & Pick<SshAccess, 'openSsh'> {
   const written = keys.config ?? (process.env.HAYWIRE_SSH_CONFIG || undefined)
-  const login = { ...keys, ...(written && { config: resolve(written.replace(/^~(?=\/)/, homeFolder())) }) }
+  const login = { ...keys, ...(written && { config: resolve(written.replace(/^~(?=\/)/, homedir())) }) }
   const { user, port, route } = routeTo(login as SshAccess)
   return { ...login, user, port, openSsh: route }
 }
