@@ -223,6 +223,7 @@ const mayNameProducts: Record<string, string> = {
   'app/cli/parse.ts': 'lists the parsers',
   'app/fleet/database.ts': "the fleet's own database is one",
   'harness/kubernetes/operators.ts': 'lists the operators, by their labels',
+  'harness/probes/collector-logs.ts': 'the title of the process that takes a log away from the output',
   'harness/host/systemd-units.ts': 'lists the cluster managers, by their drop-ins',
   'harness/systems/index.ts': 'lists the systems',
   'harness/target/system-name.ts': 'lists their names',

@@ -2,7 +2,8 @@
 import { quote, type Access } from '../access.ts'
 import type { ProductLog } from '../logs.ts'
 import { shellOn } from '../own-commands.ts'
-import { dataNodesOf, hasShell } from '../target/target.ts'
+import { dataNodesOf, hasRootShell, hasShell } from '../target/target.ts'
+import { collectorLogs } from './collector-logs.ts'
 
 export interface FoundLogs {
   /** by node: the full names of its units, and the optional files that it has */
@@ -16,7 +17,7 @@ export interface FoundLogs {
   whyNone?: string
 }
 
-/** Undefined if there is nothing to look for: a container always has its output. */
+/** Undefined if there is nothing to look for, as with containers that only log to their output. */
 export async function findLogs(access: Access, log: ProductLog, signal: AbortSignal): Promise<FoundLogs | undefined> {
   const { units, files, optional } = log
   const machines = access.target.nodes.filter(
@@ -24,6 +25,7 @@ export async function findLogs(access: Access, log: ProductLog, signal: AbortSig
   )
   const optionalFiles = optional?.includes('files') ? files : []
   const sought = [...units, ...optionalFiles]
+  if (machines.length === 0 && optionalFiles.length > 0) return findInContainers(access, log, signal)
   if (!optional || machines.length === 0 || sought.length === 0) return undefined
   const script = [...units.map(unitSearch), ...optionalFiles.map(fileSearch)]
     .map((search, index) => `{ ${search}; } 2>/dev/null | sed 's/^/${index} /'`)
@@ -53,6 +55,25 @@ export async function findLogs(access: Access, log: ProductLog, signal: AbortSig
     nodesWithout,
     ...(nodesWithout.length === withData.length && {
       whyNone: `no node has ${sought.join(' or ')}; name the unit or file in \`onNodes.logs\``,
+    }),
+  }
+}
+
+async function findInContainers(access: Access, log: ProductLog, signal: AbortSignal): Promise<FoundLogs | undefined> {
+  const nodes = dataNodesOf(access.target.nodes).filter(node => hasRootShell(node) && !log.ofNodes?.[node.name])
+  const answers = await Promise.all(
+    nodes.map(async ({ name }) => ({ name, ...(await collectorLogs(access.root(name), signal)) })),
+  )
+  const files = new Map(answers.flatMap(({ name, patterns }) => (patterns.length > 0 ? [[name, patterns]] : [])))
+  const nodesWithout = answers.flatMap(({ name, isHidden }) => (isHidden ? name : []))
+  if (files.size + nodesWithout.length === 0) return undefined
+  return {
+    units: new Map(),
+    files,
+    unknownUnits: [],
+    nodesWithout,
+    ...(nodesWithout.length === nodes.length && {
+      whyNone: "the files of PostgreSQL's logging collector were not found; name them in `onNodes.logs`",
     }),
   }
 }

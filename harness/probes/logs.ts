@@ -129,7 +129,9 @@ export class ProductLogs {
     const identifiers = hasNone ? ['kernel'] : this.#product.identifiers
     const areFilesOptional = !own && this.#product.optional?.includes('files')
     const container = this.#access.container?.(node) ?? this.#access.podOutput?.(node)
-    const files = named.files.map(path => (container ? `${containerRoot}${path}` : path))
+    const files = container
+      ? [...named.files, ...(found?.files.get(node) ?? [])].map(path => `${containerRoot}${path}`)
+      : named.files
     const script = scriptOnNode('logs.py')
     const shell: Shell = this.#access.root(node)
     const { code, stdout, stderr } = await shell.run(

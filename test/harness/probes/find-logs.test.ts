@@ -62,3 +62,15 @@ test('an unknown unit is missing evidence, and an optional file is not', async (
   expect(observed).toMatch(/n1: journal[^;]*typo[^;]*it was not found/)
   expect(observed).not.toContain('absent')
 })
+
+test.for([
+  ['/pg/18/docker/log/postgresql-2026-01-02_030405.log', 'found /pg/18/docker/log/*.log'],
+  ['/pg/18/server.20260102 (deleted)', 'found /pg/18/server.*'],
+  ['', "the containers' output"],
+  ['hidden', 'warning: logs will not be checked'],
+])("in containers, the logging collector's file is %j", async ([stdout = '', tested]) => {
+  const machines = clusterWith('files: [DIR/absent], optional: [files]').target
+  const target = { ...machines, nodes: machines.nodes.map(node => ({ ...node, container: { name: node.name } })) }
+  const access = new MemoryCluster({ root: { run: () => localShell.run(`echo '${stdout}'`) }, target })
+  expect(await commandTests(target)[0]?.see(access as never, untilEnd())).toContain(tested)
+})
