@@ -71,14 +71,22 @@ onNodes:
         exec 9<"$program"
         flock 9
         request ready >/dev/null && exit
-        become_mongosh 'serve()' >/dev/null 2>&1 &
+        # Its output goes to a deleted file, if one can be made.
+        output=$(mktemp 2>/dev/null) || output=/dev/null
+        exec 7>"$output"
+        exec 8<"$output"
+        [ ! -f "$output" ] || rm "$output"
+        become_mongosh 'serve()' >&7 2>&7 &
         exec 9<"$program"
         flock 9
+        request ready >/dev/null || tail -n 20 <&8 >&2
       )
       # mongosh needs a second of CPU time to start, so one stays and answers: an exit code, a space and a text.
       ask() {
         socket=$(echo "$servers $direct $MONGODB_OPTIONS" | cksum)
-        export socket="haywire-mongosh-${socket% *}"
+        # Before 2.7, mongosh has a Node.js that pads a name to 107 characters, which curl does not.
+        socket=$(printf 'haywire-mongosh-%091d' "${socket% *}")
+        export socket
         answer=$(request "$1" || { start_mongosh && request "$1"; }) || unknown 'mongosh gave no answer'
         case $answer in
           0*) printf '%s\n' "${answer#* }" ;;
@@ -185,7 +193,11 @@ onNodes:
           const said = await answer(...request.url.split('/').slice(1));
           response.end(said, () => /^125 .*authentication/i.test(said) && end());
         });
-        server.on('error', end).listen(`\0${socket}`, () => require('fs').closeSync(9));
+        server.on('error', ({ message }) => {
+          require('fs').writeSync(2, `${message}\n`);
+          end();
+        });
+        server.listen(`\0${socket}`, () => require('fs').closeSync(9));
         return new Promise(() => {});
       }
 

@@ -1,7 +1,10 @@
 // The MongoDB preset finds the images' logins, and takes no error for an answer.
+import { writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
+import { temporaryFolder } from '../reports/literal.ts'
 import { presetCalled, type Variables } from './commands.ts'
 
 const { onNodes, run } = presetCalled('mongodb')
@@ -46,6 +49,19 @@ test.for<[Variables, string]>([
 ])('the settings with %o', ([variables, expected]) => {
   const script = 'eval "$MONGODB_FUNCTIONS"; read_settings; choose_node; printf %s "$user:$password@$servers"'
   expect(run(script, { HAYWIRE_ADDRESS: 'node', ...variables }).stdout).toBe(expected)
+})
+
+test("the socket's name needs no padding", () => {
+  expect(run('eval "$MONGODB_FUNCTIONS"; request() { echo "0 ${#socket}"; }; ask ready').stdout).toBe('107\n')
+})
+
+test('the error of a mongosh that cannot start is shown', () => {
+  const folder = temporaryFolder()
+  writeFileSync(join(folder, 'mongosh'), '#!/bin/sh\necho no libssl >&2', { mode: 0o755 })
+  const { status, stderr } = run(`curl() { return 7; }; ${onNodes.isPrimary}`, {
+    PATH: `${folder}:${process.env.PATH}`,
+  })
+  expect([status, stderr]).toEqual([125, 'no libssl\nmongosh gave no answer\n'])
 })
 
 function answerTo(question: string, runCommand: () => object): Promise<string> {
