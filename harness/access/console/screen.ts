@@ -29,7 +29,9 @@ export class Screen {
   #saved: Shown = { lines: [], last: '' }
   #unwritten = 0
 
-  constructor(onChange: () => void) {
+  /** `onReply` gets the terminal's answers to queries, such as for the cursor's position. */
+  constructor(onChange: () => void, onReply?: (reply: string) => void) {
+    if (onReply) this.#terminal.onData(onReply)
     this.#onChange = onChange
     const { parser, buffer } = this.#terminal
     // What a program has shown counts, even if it then leaves its own screen, or clears the screen.

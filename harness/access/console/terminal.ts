@@ -31,7 +31,11 @@ export class Terminal {
   hasEnded = false
   readonly #channel: Channel
   readonly #encoding: string
-  readonly #screen = new Screen(() => this.#onChange?.())
+  readonly #screen = new Screen(
+    () => this.#onChange?.(),
+    reply => this.#reply(reply),
+  )
+  #hasTypedCommand = false
   #bytes = 0
   #onChange: (() => void) | undefined
 
@@ -62,6 +66,7 @@ export class Terminal {
     if (iconv.decode(bytes, this.#encoding) !== keys)
       throw new AccessError('missing', `${this.name}: the text to type has a character that ${this.#encoding} lacks`)
     if (isCommand) this.#bytes = 0
+    this.#hasTypedCommand ||= isCommand
     this.#screen.clear({ keepsColumn: isCommand })
     this.#channel.write(bytes)
   }
@@ -111,6 +116,11 @@ export class Terminal {
 
   get #isFlooded(): boolean {
     return this.#bytes > mostMiB * 2 ** 20
+  }
+
+  /** A later query may be part of a file that a command prints. Its reply would be typed at a prompt or a question. */
+  #reply(reply: string): void {
+    if (!this.#hasTypedCommand && !this.hasEnded) this.#channel.write(Buffer.from(reply))
   }
 
   #end(): void {
