@@ -110,7 +110,7 @@ async function requireSudo(connection: Transport, signal: AbortSignal): Promise<
   throw new AccessError(
     'refused-login',
     `${connection.name} cannot become root with sudo: ${
-      said.includes('password is required')
+      /(?:password|interactive authentication) is required/.test(said)
         ? 'it asks for a password. Add `sudoPassword: env:NAME` to `root`, or allow NOPASSWD in the sudoers file'
         : said || `it exited with ${code}`
     }`,

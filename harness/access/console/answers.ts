@@ -8,6 +8,8 @@ import type { Transport } from '../transport.ts'
 
 export type Answer = NonNullable<CommandOptions['answers']>[number]
 
+const sudoRsQuestion = '[sudo: authenticate] Password:'
+
 export function answersIn({ answer, answers = [] }: CommandOptions): Answer[] {
   return answer ? [answer, ...answers] : answers
 }
@@ -48,5 +50,6 @@ export function keysOf({ text }: Answer, question: string, singleKey?: boolean):
 
 /** Adds the login's password, for a command that runs sudo. */
 export function withSudo(answers: Answer[], { sudo }: Transport): Answer[] {
-  return sudo ? [...answers, { ...sudo, isSecret: true }] : answers
+  if (!sudo) return answers
+  return [...answers, ...[sudo.question, sudoRsQuestion].map(question => ({ ...sudo, question, isSecret: true }))]
 }

@@ -112,6 +112,10 @@ test.each([
     'sudo: a password is required',
     'it asks for a password. Add `sudoPassword: env:NAME` to `root`, or allow NOPASSWD in the sudoers file',
   ],
+  [
+    'sudo-rs: interactive authentication is required',
+    'it asks for a password. Add `sudoPassword: env:NAME` to `root`, or allow NOPASSWD in the sudoers file',
+  ],
   ['sudo: sorry, you must have a tty to run sudo', 'sudo: sorry, you must have a tty to run sudo'],
 ])('a refusal by sudo is reported: %s', async (said, why) => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-sudo-'))
@@ -246,8 +250,8 @@ test.each([
   })
 })
 
-test('a console whose commands run by sudo gets the password of the login', async () => {
-  await using server = await startSshServer({ banner: 'Last login: Tue Sep  1', sudo: true })
+test.for(['[sudo] password for root: ', '[sudo: authenticate] Password: '])('%j gets the password', async sudo => {
+  await using server = await startSshServer({ banner: 'Last login: Tue Sep  1', sudo })
   const shell = promptShell(new SshConnection('node', server.to), { entry: 'product-console', prompt: '>>' })
   expect(await shell.run('ha_status')).toMatchObject({ code: null, stdout: 'ran ha_status\n' })
 })

@@ -60,7 +60,7 @@ export async function startSshServer({
   prompt?: string
   asks?: { question: string; hidden: boolean }
   /** it wants the login's password before the first command does anything */
-  sudo?: boolean
+  sudo?: string
   offers?: string[]
   /** of a login without a command: how it greets, and what it answers to each line */
   console?: { greeting: string; answer(line: string): string }
@@ -150,9 +150,9 @@ export async function startSshServer({
               const line = String(typed).trim()
               if (command === '' && line !== '') {
                 command = line
-                channel.write(`${line}\r\n[sudo] password for root: `)
+                channel.write(`${line}\r\n${sudo}`)
               } else if (line === process.env.HAYWIRE_TEST_PASSWORD) channel.write(`\r\nran ${command}\r\n${prompt} `)
-              else channel.write('\r\nSorry, try again.\r\n[sudo] password for root: ')
+              else channel.write(`\r\nSorry, try again.\r\n${sudo}`)
             })
             return
           }
