@@ -148,7 +148,8 @@ export function shareOf(attempts: Attempt[]): Share {
 /** `writing records failed in 25 of 90 (28 %) attempts from 10 s to 40 s` */
 export function describeGroup({ stream, from, to, service }: InterruptionGroup): string {
   const share = shareOf(during({ from, to }, stream.attempts))
-  return `${stream.name} failed in ${sayShare(share)} attempts ${fromTo(from, to)}${service === undefined ? '' : `, in the failover of ${service}`}`
+  const where = service === undefined ? '' : `, in the failover of ${service}`
+  return `${stream.name} failed in ${sayShare(share)} attempts ${fromTo(from, to)}${where}`
 }
 
 /** `proven` are the times in which the stream's endpoint is known to have failed a share of its requests. */

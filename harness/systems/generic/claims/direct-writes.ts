@@ -41,8 +41,8 @@ export class DirectWrites {
   }
 
   /**
-   * All these nodes claim to be primary, and each list in `rivals` of the same service. The `intact` ones are asked only
-   * if another node was.
+   * All these nodes claim to be primary, and each list in `rivals` of the same service. The `intact` ones are asked
+   * only if another node was.
    */
   ask({ rivals, partitioned, intact }: { rivals: string[][]; partitioned: string[]; intact: string[] }): void {
     if (this.#control.wasAcknowledged) return
