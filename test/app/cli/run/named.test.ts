@@ -33,7 +33,7 @@ test.for([
   onTestFinished(() => up.mockRestore())
   // The run begins its history, and ends when it cannot lock the nodes.
   const running = ran(runCommand(), ...names, '--target', targetFile(), '--yes', 'named-test', '--out', out)
-  await expect(running).rejects.toMatchObject({ name: 'AccessError' })
+  expect(await running).toMatchObject({ code: 3, stderr: expect.stringContaining('a did not confirm the lock') })
   expect(readHistory(join(out, 'history.jsonl'))[0]).toMatchObject({ plan: { askedByName } })
 })
 
