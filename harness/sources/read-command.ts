@@ -35,7 +35,10 @@ export async function readOnNode(
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => `${name}=${quote(value)}`)
-  const run = bounded(command, limitS)
+  // An action may have started the user's service, which must not get SIGKILL.
+  const run = isAction
+    ? `$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)} </dev/null`
+    : bounded(command, limitS)
   // Pipes, because the disk may be full. stdout and stderr stay apart, and each is limited.
   const reading = `{ { ${run} 3>&-; echo "${mark} $?"; } 2>&1 >&3 | tail -c 4096 >&2; } 3>&1 |
   head -c ${mostCharacters + mark.length + 5}`

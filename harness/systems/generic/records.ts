@@ -1,7 +1,7 @@
 // The workload of a generic cluster: it writes, reads and removes records with the user's commands.
 import { setTimeout as pause } from 'node:timers/promises'
 import { quote, type Access } from '../../access.ts'
-import { bounded } from '../../bounded-command.ts'
+import { bounded, boundedExtraMs } from '../../bounded-command.ts'
 import { caughtUp } from '../../workload/caught-up.ts'
 import type { ContentField } from '../../workload/content.ts'
 import { unlistedTrialWrites } from '../../workload/trial-writes.ts'
@@ -267,7 +267,7 @@ export async function recordsOn(
   const { code, stdout, stderr } = await userShellOn(access, node).run(script, {
     signal,
     evidence: { name: 'records' },
-    timeoutMs: readMs,
+    timeoutMs: readMs + boundedExtraMs,
   })
   if (code === 0) return key === 'read' ? namesIn(stdout, prefix).map(name => ({ name })) : recordsIn(stdout, prefix)
   throw new Error(`\`onNodes.${key}\` failed on ${node}: ${sayEnded({ code, stdout, printed: stderr.trim() })}`)

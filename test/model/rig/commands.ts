@@ -57,7 +57,7 @@ export function runCommandIn(script: string, call: Call): Exit {
   const [, name = '', argument = ''] = /\bmodel-([a-z]+)(?: ([\w$-]+))?/.exec(script) ?? []
   const command = commands[name]
   if (!command) return call.world.unmodelled(`this script:\n${script}`)
-  const limitMs = 1000 * Number(/\) timeout (\d+)/.exec(script)?.[1] ?? Infinity)
+  const limitMs = 1000 * Number(/(?:echo|\)) timeout (\d+)/.exec(script)?.[1] ?? Infinity)
   const exit = withinLimit(command(call, argument.replace('$HAYWIRE_UNIQUE', call.env.HAYWIRE_UNIQUE ?? '')), limitMs)
   const [mark] = /[\da-f]{8}-[\da-f-]{27}/.exec(script) ?? []
   if (mark === undefined) return exit
