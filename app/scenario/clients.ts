@@ -3,6 +3,7 @@
 import type { Access } from '../../harness/access.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { sayMs } from '../../harness/time/duration.ts'
+import { abandonedSessionsWatch } from '../../harness/workload/abandoned-sessions.ts'
 import { Cues } from '../../harness/workload/cues.ts'
 import { recordHeld, type Held } from '../../harness/workload/held.ts'
 import type { HistoryWriter } from '../../harness/history/history.ts'
@@ -55,7 +56,8 @@ export class Clients {
     writer: Writer | undefined,
     timeoutMs: number,
   ) {
-    this.#parts = { ...parts, cues: new Cues(parts.history.path, parts.history.clock) }
+    const { path, clock } = parts.history
+    this.#parts = { ...parts, cues: new Cues(path, clock, abandonedSessionsWatch(parts.access, clock)) }
     this.#workload =
       writer && asksFor(scenario, 'workload') && parts.target.workload
         ? new Workload({

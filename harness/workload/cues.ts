@@ -1,4 +1,4 @@
-// Tells clients that are held back when an attempt is worth making: after a fault or a step, and near a limit.
+// Tells clients when to hold back, and when an attempt is worth making: after a fault or a step, and near a limit.
 import type { LimitValues } from '../history/history.ts'
 import { HistoryTail } from '../history/tail.ts'
 import { now, type RunClock } from '../time/clock.ts'
@@ -7,6 +7,7 @@ import { now, type RunClock } from '../time/clock.ts'
 const mostBytes = 16 * 1024 * 1024
 
 export class Cues {
+  readonly areSessionsPilingUp: () => boolean
   readonly #historyPath: string
   readonly #clock: RunClock
   /** opened only when a client is held back */
@@ -15,7 +16,8 @@ export class Cues {
   #stepAt = -Infinity
   #limits: LimitValues = {}
 
-  constructor(historyPath: string, clock: RunClock) {
+  constructor(historyPath: string, clock: RunClock, areSessionsPilingUp = (): boolean => false) {
+    this.areSessionsPilingUp = areSessionsPilingUp
     this.#historyPath = historyPath
     this.#clock = clock
   }

@@ -185,7 +185,7 @@ export class Registers {
     const write = { sentT, acknowledgedT: Infinity, failed: false }
     this.#writes.set(value, write)
     const answer = await store.set(this.#prefix + register, value, place)
-    turn.ended(answer.phase === 'ok' ? undefined : answer.error)
+    turn.ended(answer)
     this.#record({ t: sentT, f: registerOps.set, ...answer, value }, register, place)
     if (answer.phase === 'ok') write.acknowledgedT = now(history.clock)
     else write.failed = true
@@ -199,7 +199,7 @@ export class Registers {
     if (!turn) return undefined
     const t = now(history.clock)
     const answer = await store.get(this.#prefix + register, place)
-    turn.ended(answer.phase === 'ok' ? undefined : answer.error)
+    turn.ended(answer)
     this.#record({ t, f, ...answer }, register, place)
     if (answer.phase !== 'ok') return undefined
     const { sentT = -Infinity, failed } = this.#writes.get(answer.value ?? '') ?? {}

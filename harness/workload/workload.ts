@@ -445,7 +445,7 @@ export class Workload {
     const sent = { ...(content && { content }), ...(turn?.heldBackMs && { heldBackMs: turn.heldBackMs }) }
     const [invokedT = 0] = this.#history.append({ ...operation, phase: 'invoke', ...sent })
     const answer = await (kept ?? this.#writer).create(value, content)
-    turn?.ended(answer.phase === 'ok' ? undefined : answer.error)
+    turn?.ended(answer)
     const [endedT = 0] = this.#history.append({ ...operation, ...answer })
     return { answer, invokedT, endedT }
   }

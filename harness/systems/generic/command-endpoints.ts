@@ -138,7 +138,7 @@ function spacedOut(samplerTo: (emit: Emit) => Sampler, backoff: Backoff, emit: E
   const turns = new Map<number, Turn>()
   const sampler = samplerTo(sample => {
     const turn = turns.get(sample.t)
-    turn?.ended(sample.error)
+    turn?.ended(sample)
     emit({ ...sample, ...(turn?.heldBackMs && { heldBackMs: turn.heldBackMs }) })
   })
   return tick => {

@@ -25,28 +25,42 @@ interface Outage {
   /** how long the fault outlasts it */
   healAfterMs?: number
   limits?: LimitValues
+  /** a load balancer sends only every so many writes to that server */
+  every?: number
+  /** the client gives up by itself, and the nodes show whether that leaves a session */
+  ownTimeout?: { ms: number; leavesSession: boolean }
 }
 
 const beganMs = 5000
 
 /** `sent` counts the attempts during the outage, by kind of client. */
-async function runThrough({ ms, server, healAfterMs = 20_000, limits = { writeStallMs: 3_600_000 } }: Outage): Promise<{
+async function runThrough({
+  ms,
+  server,
+  healAfterMs = 20_000,
+  limits = { writeStallMs: 3_600_000 },
+  every = 1,
+  ownTimeout,
+}: Outage): Promise<{
   view: ScenarioView
   sent: Record<'writes' | 'kept' | 'registers', number>
 }> {
   simulateTime()
   const folder = mkdtempSync(join(tmpdir(), 'haywire-backoff-'))
   const history = new HistoryWriter(join(folder, 'history.jsonl'), startClock())
-  const cues = new Cues(history.path, history.clock)
+  const cues = new Cues(history.path, history.clock, () => ownTimeout?.leavesSession === true)
   onTestFinished(() => {
     cues.close()
     rmSync(folder, { recursive: true })
   })
   const sent = { writes: 0, kept: 0, registers: 0 }
+  const balanced = { ...sent }
   const write = async (client: keyof typeof sent, timeoutMs: number): Promise<CreateAnswer> => {
     const leftMs = beganMs + ms - now(history.clock)
     if (leftMs <= 0 || leftMs > ms) return pause(10, { phase: 'ok' })
+    if ((balanced[client] += 1) % every !== 0) return pause(10, { phase: 'ok' })
     sent[client] += 1
+    if (ownTimeout) return pause(ownTimeout.ms, { phase: 'info', error: 'exit code 1' })
     if (server === 'refuses') return pause(10, { phase: 'fail', error: 'read-only' })
     if (server === 'waits' && leftMs < timeoutMs) return pause(leftMs, { phase: 'ok' })
     return pause(timeoutMs, { phase: 'info', error: 'timeout' })
@@ -97,6 +111,18 @@ test('ten minutes without an answer leave far fewer than 100 sessions, and the h
   expect(sent.writes).toBeLessThan(50)
   expect(sent.writes + 3 * sent.kept + sent.registers).toBeLessThan(80)
   expect(rangeIn(view)[1]).toBeLessThan(601_500)
+})
+
+test.for([2, 5, 16])('that holds if only one write in %i reaches the blocked server', async every => {
+  const { sent } = await runThrough({ ms: 600_000, server: 'lost', every })
+  expect(sent.writes).toBeLessThan(50)
+})
+
+test("a client's own timeout spaces the writes out only if the nodes keep its sessions", async () => {
+  const sentIf = async (leavesSession: boolean): Promise<number> =>
+    (await runThrough({ ms: 60_000, server: 'lost', ownTimeout: { ms: 2000, leavesSession } })).sent.writes
+  expect(await sentIf(true)).toBeLessThan(35)
+  expect(await sentIf(false)).toBe(120)
 })
 
 test('quick refusals slow nothing', async () => {

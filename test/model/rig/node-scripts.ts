@@ -29,6 +29,7 @@ const scripts = Object.entries<(call: Call) => Exit>({
   'echo "self $$"': () => printed(''),
   [showServices]: () => printed(''),
   'haywire-upgrade[-]': untilInstalled,
+  '/proc/net/tcp': () => printed('0'),
   'cat /proc/net/fib_trie': localAddresses,
 })
 
