@@ -8,42 +8,55 @@ import type { RunVerdict } from '../verdict/verdict.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { otherOutagesIn } from '../run-file.ts'
 
-/** Of more further outages, only the longest get a line. */
-const mostOthers = 3
+/** Of more outages of one kind, only the longest get a line of their own. */
+const mostLines = 4
+
+type Outage = RunVerdict['outages'][number]
 
 export function figureLines(run: RunVerdict): string[] {
   const isDoubted = run.reasons.some(({ topic }) => topic === 'data loss')
   const tallies = run.made.filter(tally => triedIn(tally) > 0).map(tally => sayTally(tally, isDoubted))
-  return [sayLongestOutage(run), ...otherOutageLines(run), tallies.join(' · ')].filter(line => line !== '').map(oneLine)
+  return [...outageLines(run), ...otherOutageLines(run), tallies.join(' · ')].filter(line => line !== '').map(oneLine)
 }
 
-function sayLongestOutage({ outages, sightings }: RunVerdict): string {
-  const [outage] = outages.toSorted((a, b) => b.ms - a.ms)
-  if (!outage) return ''
-  const { id, ms, errorMs, boundMs } = outage
-  const which = outages.length > 1 && ms > 0 ? `longest of ${outages.length} outages` : 'outage'
+function outageLines({ outages, sightings }: RunVerdict): string[] {
+  const [longest, ...shorter] = outages.toSorted((a, b) => b.ms - a.ms)
+  if (!longest) return []
+  const which = outages.length > 1 && longest.ms > 0 ? `longest of ${outages.length} outages` : 'outage'
+  const breakdown = sayBreakdown(sightings.filter(({ id }) => id === longest.id))
+  return [
+    `${which}: ${sayOutageOf(longest)}${breakdown && `; ${breakdown}`}`,
+    ...linesFor(
+      shorter.filter(({ ms }) => ms > 0),
+      one => `shorter outage: ${sayOutageOf(one)}`,
+    ),
+  ]
+}
+
+function sayOutageOf(outage: Outage): string {
+  const { ms, errorMs, boundMs } = outage
   const whose = outage.limitName === 'writeStallMs' ? ' for writes' : ''
   const owner = outage.limitOfPreset ? "the preset's " : ''
   const limit = boundMs === undefined ? '' : ` (${owner}limit ${sayMs(boundMs)}${whose})`
-  const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
-  const after = `after ${sayFaults(outage)}${sayCounted(outage)}`
   const length =
     outage.endedByHeal && !outage.exempt ? `at least ${precise(Math.max(0, ms - errorMs))}` : sayOutage(ms, errorMs)
   const where = outage.service === undefined ? '' : ` at ${outage.service}`
-  return `${which}: ${length}${where} ${after}${limit}${breakdown && `; ${breakdown}`}`
+  return `${length}${where} after ${sayFaults(outage)}${sayCounted(outage)}${limit}`
 }
 
 function otherOutageLines({ outages }: RunVerdict): string[] {
   const others = otherOutagesIn(outages).sort((a, b) => b.ms - a.ms)
-  const lines = others.slice(0, mostOthers).map(one => `further outage: ${sayOtherOutage(one, sayFaults(one))}`)
-  const rest = others.slice(mostOthers)
-  if (rest.length === 0) return lines
-  const tolerated = rest.filter(one => one.tolerated).length
-  return [...lines, `and ${count(rest.length, 'shorter outage')}, ${tolerated} tolerated: see the report`]
+  return linesFor(others, one => `further outage: ${sayOtherOutage(one, sayFaults(one))}`)
+}
+
+function linesFor<T extends { ms: number }>(longestFirst: T[], lineFor: (outage: T) => string): string[] {
+  const rest = longestFirst.slice(mostLines).map(({ ms }) => precise(ms))
+  const lines = longestFirst.slice(0, mostLines).map(lineFor)
+  return rest.length === 0 ? lines : [...lines, `and ${rest.length} more, in the report: ${rest.join(', ')}`]
 }
 
 /** A partition is injected as one `isolate` on each node, but to the reader it is one fault. */
-function sayFaults({ fault, node, alsoFaults = [] }: RunVerdict['outages'][number]): string {
+function sayFaults({ fault, node, alsoFaults = [] }: Outage): string {
   if (alsoFaults.length === 0) return `${displayId('fault', fault)} on ${node}`
   if (fault === 'isolate') return `a partition involving ${node}`
   return `${displayId('fault', fault)} on ${node} and ${count(alsoFaults.length, 'simultaneous fault')}`

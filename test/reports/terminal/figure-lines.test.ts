@@ -17,3 +17,20 @@ test.for([
   const measured = judged(events, run('pass'), { ...glossary, measure: () => ({ outages: [outage] }) })
   expect(figureLines(measured)).toEqual([`outage: ${said}`])
 })
+
+test('every outage is in the summary', () => {
+  const outages = [7, 6, 5, 4, 3, 2, 1, 0].map((seconds): Outage => ({
+    ...times,
+    id: `f${seconds}`,
+    fault: 'power-off',
+    node: `n${seconds}`,
+    seenBy: 'vip',
+    ms: seconds * 1000,
+  }))
+  const events = [...begin.map(event => ({ ...event, bounds: { outageMs: 9000 } })), ended]
+  expect(figureLines(judged(events, run('pass'), { ...glossary, measure: () => ({ outages }) }))).toEqual([
+    'longest of 8 outages: 7.00 s ± 10 ms after power-off on n7 (limit 9 s)',
+    ...[6, 5, 4, 3].map(n => `shorter outage: ${n}.00 s ± 10 ms after power-off on n${n} (limit 9 s)`),
+    'and 2 more, in the report: 2.00 s, 1.00 s',
+  ])
+})
