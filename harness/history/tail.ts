@@ -12,11 +12,14 @@ export class HistoryTail {
   #torn: boolean
 
   /**
-   * Starts at the first line, or with `last`, that many bytes before the current end. With `types`, lines that name
-   * none of them are not even parsed.
+   * Starts at the first line, or with `last`, that many bytes before the current end. With `types` or `probes`, lines
+   * that name none of them are not even parsed.
    */
-  constructor(path: string, { last = Infinity, types }: { last?: number; types?: HistoryEvent['type'][] } = {}) {
-    this.#marks = types?.map(type => `"type":"${type}"`)
+  constructor(
+    path: string,
+    { last = Infinity, types, probes }: { last?: number; types?: HistoryEvent['type'][]; probes?: string[] } = {},
+  ) {
+    this.#marks = types?.map(type => `"type":"${type}"`) ?? probes?.map(probe => `"probe":"${probe}"`)
     this.#file = openSync(path, 'r')
     this.#position = Math.max(0, fstatSync(this.#file).size - last)
     this.#torn = this.#position > 0

@@ -17,14 +17,14 @@ export interface CommandExit {
 }
 
 /** The default output limit. A command that lists records needs a higher one. */
-const usualCharacters = 64 * 1024
+export const usualCharacters = 64 * 1024
 
 export interface CommandLimits {
   limitMs: number
   characters?: number
   signal?: AbortSignal
-  /** For a command that answers its input while it runs. Its stdout is then not collected. */
-  pipes?: { input: Readable; output: Writable }
+  /** For a command that answers its input while it runs. What goes to a pipe is not collected. */
+  pipes?: { input: Readable; output: Writable; errors?: Writable }
 }
 
 interface RunningCommand {
@@ -65,8 +65,9 @@ export function untilExit(
     const printed = { stdout: '', stderr: '' }
     for (const name of ['stdout', 'stderr'] as const)
       running[name].setEncoding('utf8').on('data', (text: string) => {
-        if (name === 'stderr' || !pipes) printed[name] += text
-        else if (pipes.output.writable) pipes.output.write(text)
+        const pipe = name === 'stdout' ? pipes?.output : pipes?.errors
+        if (!pipe) printed[name] += text
+        else if (pipe.writable) pipe.write(text)
         if (printed[name].length > characters) end(`it printed more than ${characters / 1024} KiB`)
       })
     pipes?.input.on('data', (input: Buffer) => running.write?.(input))

@@ -9,6 +9,7 @@ import { sayMs } from '../time/duration.ts'
 import { note, NoteTaker } from '../scenario/steps/notes.ts'
 import { now } from '../time/clock.ts'
 import type { HistoryWriter, OpEvent } from '../history/history.ts'
+import type { Calibration } from '../history/schema/machine-samples.ts'
 import { directWrite } from '../history/vocabulary.ts'
 import type { Journal } from '../leases/journal.ts'
 import type { Target } from '../target/target.ts'
@@ -62,6 +63,11 @@ export interface KeptConnection extends Pick<Writer, 'create'> {
   close(): Promise<void>
 }
 
+/** What one write costs the client, and how often it can therefore write at most. */
+export interface WriteCost extends Pick<Calibration, 'key' | 'cpuMs' | 'tookMs'> {
+  shortestEveryMs: number
+}
+
 /** Creates, reads back and deletes the workload's records in one product. */
 export interface Writer {
   /** the maximum length of a name; absent if unlimited */
@@ -71,6 +77,8 @@ export interface Writer {
   readonly leavesSessions?: true
   /** how many records to write at the same time, if not the usual number */
   readonly clients?: number | undefined
+  /** known after the trial writes; absent if it is no concern */
+  readonly cost?: WriteCost | undefined
   /** Does early what `logIn` would change on the cluster. Resolves with whether there was anything to do. */
   setUp?(signal: AbortSignal): Promise<boolean>
   logIn(signal: AbortSignal): Promise<void>
@@ -145,7 +153,7 @@ const keptBackoff: BackoffPlan = { free: 2, firstGapMs: 60_000, steadyGapMs: 60_
 export class Workload {
   readonly #writer: Writer
   readonly #history: HistoryWriter
-  readonly #perSecond: number
+  #perSecond: number
   readonly #clients: number
   readonly #prefix: string
   readonly #journal: Journal
@@ -222,6 +230,7 @@ export class Workload {
           `records, such as ${unlisted[0]}${this.#writer.sayLastRead?.() ?? ''}. Check that \`write\` fails unless ` +
           'the cluster stores the record, and that `read` lists its name',
       )
+    this.#slowDownFor(this.#writer.cost)
     await this.#connectKept(signal)
     this.#running = Array.from({ length: this.#clients }, (_, index) =>
       this.#create(`${this.#writer.writes.clients}-${index + 1}`, index),
@@ -231,6 +240,15 @@ export class Workload {
 
   get isLoggedIn(): boolean {
     return this.#isLoggedIn
+  }
+
+  #slowDownFor(cost: WriteCost | undefined): void {
+    const usualMs = 1000 / this.#perSecond
+    if (!cost || cost.shortestEveryMs <= usualMs) return
+    const { shortestEveryMs: everyMs, ...measured } = cost
+    this.#perSecond = 1000 / everyMs
+    const value: Calibration = { ...measured, runs: 1, slowed: { everyMs, usualMs } }
+    this.#history.append({ type: 'sample', probe: 'calibration', value })
   }
 
   /** They must be open before the first fault. A cluster that takes no write at all is left for the checks to judge. */

@@ -107,8 +107,10 @@ const logs = z
           dropped: z.number().describe('Lines dropped because there were too many.'),
           usualPerSecond: z.number().optional().describe('Lines per second just before the scenario.'),
           error: z.string().optional().describe('Why it could not be read.'),
+          notFound: z.literal(true).optional().describe('With error: the logs count as not checked.'),
         }),
       ),
+      noProductLog: z.literal(true).optional().describe("It is a witness or a proxy without the product's logs."),
       told: z
         .array(
           z.object({
@@ -158,6 +160,10 @@ const commandCost = z.strictObject({
     })
     .optional()
     .describe('Only for a command that the sampler runs.'),
+  slowed: z
+    .strictObject({ everyMs: z.number(), usualMs: z.number() })
+    .optional()
+    .describe('Only for an endpoint or a write that is too costly for its usual interval.'),
   ambiguity: z.string().optional().describe('Why its text match may hold on the wrong value.'),
   fromHost: z.literal(true).optional().describe('The test host asks, so the CPU time is unknown.'),
 })

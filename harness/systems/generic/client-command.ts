@@ -49,15 +49,22 @@ export function runAsClientOf(
   )
 }
 
-async function runWhereClientsAre(
-  { onThisHost, nodes = [], doors = {}, clientContainer, kubernetes, untested = [] }: ClientSettings,
-  command: string,
-  options: Options,
-): Promise<CommandExit> {
+async function runWhereClientsAre(client: ClientSettings, command: string, options: Options): Promise<CommandExit> {
+  const { onThisHost, nodes = [], clientContainer, kubernetes } = client
+  const env = { ...variablesFor(client), ...options.env }
+  if (runsInClientPod(client)) return relayOf({ kubernetes, nodes }).run(command, { ...options, env })
+  return clientContainer
+    ? runInClient(clientContainer, command, { ...options, env })
+    : runHere(command, { ...options, env: forTestHost(env, { nodes }), folder: onThisHost.folder, isClient: true })
+}
+
+/** What every client command gets. A pod's address can change during a run. */
+export function variablesFor(client: ClientSettings): Record<string, string> {
+  const { onThisHost, nodes = [], doors = {}, clientContainer, kubernetes, untested = [] } = client
   const endpoints = sharedTcpUrls(doors).map(
     ({ hostname, port }) => `${clientContainer ? hostname : knownAddressOf(hostname)}:${port}`,
   )
-  const env = {
+  return {
     ...clientVariables({ kubernetes, nodes, onThisHost }),
     HAYWIRE_ENDPOINTS: endpoints.join(' '),
     HAYWIRE_SERVERS: serversOf({ nodes, doors }).join(' '),
@@ -66,13 +73,7 @@ async function runWhereClientsAre(
       .map(addressOf)
       .concat(voterAddressesIn(untested))
       .join(' '),
-    ...options.env,
   }
-  if (runsInClientPod({ kubernetes, onThisHost }))
-    return relayOf({ kubernetes, nodes }).run(command, { ...options, env })
-  return clientContainer
-    ? runInClient(clientContainer, command, { ...options, env })
-    : runHere(command, { ...options, env: forTestHost(env, { nodes }), folder: onThisHost.folder, isClient: true })
 }
 
 export function needsClientContainer({ nodes = [], onThisHost }: Partial<GenericTarget>): boolean {

@@ -20,6 +20,9 @@ import { Cues } from '../../workload/cues.ts'
 import type { SlowProbe } from '../contract/system.ts'
 import { askAnyNode } from './any-node-endpoint.ts'
 import { exactReadOf, isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
+import { EndpointIntervals } from './endpoint-intervals.ts'
+import { RepeatedClient } from './repeated-client.ts'
+import { endpointEveryMs } from './sampler/slowing.ts'
 import type { RepeatedCommand } from './sampler/commands.ts'
 import type { GenericTarget } from './target.ts'
 import { primaryEndpointsOf } from './topology/primary-endpoints.ts'
@@ -31,18 +34,18 @@ import { wrongValueIn } from '../../probes/expected-values.ts'
 import { redactorFor } from '../../access/secrets.ts'
 import { ambiguityIn } from '../../sources/ambiguity.ts'
 
-/** Each run starts processes on this host. */
-const everyMs = 1000
 /** For the first minute, the gap stays below the command's timeout. */
 const backoffPlan: BackoffPlan = {
   free: 15,
-  firstGapMs: everyMs,
+  firstGapMs: endpointEveryMs,
   steadyGapMs: 4000,
   steadyAttempts: 15,
   limits: ['outageMs'],
 }
 
 export interface EndpointCommand extends CommandEndpoint {
+  /** its place in the target file, unless `name` says that */
+  key?: string
   name: string
   node?: string
   env: Record<string, string>
@@ -55,9 +58,11 @@ export function commandsOf(target: Pick<GenericTarget, 'doors' | 'nodes' | 'serv
   return Object.entries(target.doors).flatMap(([name, endpoint]): EndpointCommand[] => {
     if ('url' in endpoint) return []
     if (!isOnEachNode(endpoint)) return [{ ...endpoint, name, env: {} }]
+    const key = keyOf({ name })
     const on = (node: TargetNode, called: string): EndpointCommand => ({
       ...endpoint,
       ...exactReadOf(endpoint, node),
+      key,
       name: called,
       node: node.name,
       env: {
@@ -70,8 +75,18 @@ export function commandsOf(target: Pick<GenericTarget, 'doors' | 'nodes' | 'serv
     if (!endpoint.onPrimary) return nodesWith(endpoint, target.nodes).map(node => on(node, name))
     return primaryEndpointsOf(name, target)
       .filter(({ nodes }) => nodes.length > 0)
-      .map(group => ({ ...endpoint, name: group.name, env: {}, anyOf: group.nodes.map(node => on(node, group.name)) }))
+      .map(group => ({
+        ...endpoint,
+        key,
+        name: group.name,
+        env: {},
+        anyOf: group.nodes.map(node => on(node, group.name)),
+      }))
   })
+}
+
+function keyOf({ name, key = `endpoints.${name}` }: Pick<EndpointCommand, 'name' | 'key'>): string {
+  return key
 }
 
 /** Those with `nodes: primary` are left to `measuredOnPrimary`, since a standby may never answer. */
@@ -93,9 +108,9 @@ export function measuredOnPrimary(target: GenericTarget, primary: TargetNode | u
 
 function measuredAmong(endpoints: EndpointCommand[], target: GenericTarget): RepeatedCommand[] {
   return endpoints.flatMap(endpoint => {
-    const { name, command, expect = '', env, onAnyNode } = endpoint
+    const { command, expect = '', env, onAnyNode } = endpoint
     const measured: Omit<RepeatedCommand, 'node'> = {
-      key: `endpoints.${name}`,
+      key: keyOf(endpoint),
       command,
       answerIn: ({ code, stdout }) =>
         String(
@@ -118,6 +133,7 @@ function measuredAmong(endpoints: EndpointCommand[], target: GenericTarget): Rep
 /** They are slow probes because a process would inherit the raised priority of the others. */
 export function commandProbes(target: GenericTarget): SlowProbe<GenericTarget>[] {
   let cues: Cues | undefined
+  let intervals: EndpointIntervals | undefined
   return commandsOf(target).map(endpoint => ({
     probe: `${endpoint.name}-command`,
     ...(endpoint.node === undefined ? {} : { node: endpoint.node }),
@@ -125,10 +141,12 @@ export function commandProbes(target: GenericTarget): SlowProbe<GenericTarget>[]
     start({ access, looking: sampling, context }) {
       cues ??= new Cues(context.historyPath, sampling.clock)
       sampling.signal.addEventListener('abort', () => cues?.close())
+      intervals ??= new EndpointIntervals(context.historyPath, sampling.signal)
       // A command on the nodes is no client's session.
       const backoff = new Backoff(backoffPlan, sampling.clock, endpoint.onAnyNode ? undefined : cues)
       const samplerTo = (emit: Emit): Sampler => commandSampler(endpoint, target, { ...sampling, emit, access })
-      everyPeriod(everyMs, spacedOut(samplerTo, backoff, sampling.emit), sampling)
+      const sampler = intervals.slowing(keyOf(endpoint), spacedOut(samplerTo, backoff, sampling.emit))
+      everyPeriod(endpointEveryMs, sampler, sampling)
     },
   }))
 }
@@ -166,13 +184,14 @@ export function commandSampler(
       anyOf.map(one => to => commandSampler(one, target, { ...to, ...(signal && { signal }) })),
       recording,
     )
+  const script = expect === '' ? ableToFail(command) : command
+  // Without a signal, nothing would end a command that stays running.
+  const repeated = signal && new RepeatedClient(target, script)
+  signal?.addEventListener('abort', () => void repeated?.close(), { once: true })
+  const request = { env, limitMs: answerMs, ...(signal && { signal }) }
   const run = async (): Promise<RequestOutcome | undefined> => {
     if (onAnyNode) return access && askAnyNode(access, endpoint, signal)
-    const ended = await runAsClient(target, expect === '' ? ableToFail(command) : command, {
-      env,
-      limitMs: answerMs,
-      ...(signal ? { signal } : {}),
-    })
+    const ended = await (repeated?.run(request) ?? runAsClient(target, script, request))
     if (signal?.aborted || (ended.relayFailed && !(untimed && ended.code === 0))) return undefined
     if (ended.code !== 0) return { error: sayEnded(ended) }
     const exact = exactReadOf(endpoint)

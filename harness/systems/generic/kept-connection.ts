@@ -1,24 +1,15 @@
 // Writes records through `clientCommands.writeEach`, a command that stays connected between them.
-import { createInterface } from 'node:readline'
-import { PassThrough } from 'node:stream'
-import { addressOf, dataNodesOf, type TargetNode } from '../../target/target.ts'
-import { textOf } from '../../text/error-text.ts'
+import { addressOf, dataNodesOf } from '../../target/target.ts'
 import { gistOf } from '../../text/gist.ts'
 import { aborted, limited } from '../../time/deadline.ts'
 import type { CreateAnswer, KeptConnection } from '../../workload/workload.ts'
-import { runAsClient, type ClientSettings } from './client-command.ts'
+import type { ClientSettings } from './client-command.ts'
+import { ClientSession } from './client-session.ts'
 
 /** For a command's first record, and for all on the first connection, which is then ready for a second fault. */
 const quickAnswerMs = 20_000
 /** Longer than a usual failover, because a primary that wakes up after one may still acknowledge the write. */
 export const lateAnswerMs = 60_000
-
-interface Session {
-  input: PassThrough
-  lines: AsyncIterator<string, undefined>
-  /** Kills the command, and resolves with the gist of its error output. */
-  end(): Promise<string>
-}
 
 /** One for each node with data, so that a fault hits one even if every node accepts writes. */
 export function keptConnectionsOf(target: ClientSettings): KeptConnection[] {
@@ -26,16 +17,19 @@ export function keptConnectionsOf(target: ClientSettings): KeptConnection[] {
   if (writeEach === undefined) return []
   return dataNodesOf(target.nodes ?? []).map(
     (node, index) =>
-      new CommandConnection(() => startSession(target, writeEach, node), index === 0 ? quickAnswerMs : lateAnswerMs),
+      new CommandConnection(
+        () => new ClientSession(target, writeEach, { HAYWIRE_ADDRESS: addressOf(node) }),
+        index === 0 ? quickAnswerMs : lateAnswerMs,
+      ),
   )
 }
 
 class CommandConnection implements KeptConnection {
-  readonly #start: () => Session
+  readonly #start: () => ClientSession
   readonly #answerMs: number
-  #session: Session | undefined
+  #session: ClientSession | undefined
 
-  constructor(start: () => Session, answerMs: number) {
+  constructor(start: () => ClientSession, answerMs: number) {
     this.#start = start
     this.#answerMs = answerMs
   }
@@ -43,11 +37,11 @@ class CommandConnection implements KeptConnection {
   async create(name: string, content = 'Haywire'): Promise<CreateAnswer> {
     using limit = limited(this.#session ? this.#answerMs : quickAnswerMs)
     const session = (this.#session ??= this.#start())
-    session.input.write(`${name} ${content}\n`)
+    session.send(`${name} ${content}`)
     const answer = await Promise.race([nextAnswer(session), aborted(limit.signal).catch(() => 'timeout')])
     if (answer === name) return { phase: 'ok' }
     this.#session = undefined
-    const complaint = await session.end()
+    const complaint = gistOf((await session.end()).printed)
     return { phase: 'info', error: complaint === '' ? gistOf(answer) : `${gistOf(answer)}: ${complaint}` }
   }
 
@@ -56,30 +50,9 @@ class CommandConnection implements KeptConnection {
   }
 }
 
-function startSession(target: ClientSettings, command: string, node: TargetNode): Session {
-  const [input, output] = [new PassThrough(), new PassThrough()]
-  const over = new AbortController()
-  const ended = runAsClient(target, command, {
-    env: { HAYWIRE_ADDRESS: addressOf(node) },
-    limitMs: Infinity,
-    signal: over.signal,
-    pipes: { input, output },
-  })
-    .then(({ printed }) => gistOf(printed), textOf)
-    .finally(() => output.end())
-  return {
-    input,
-    lines: createInterface(output)[Symbol.asyncIterator](),
-    end() {
-      over.abort()
-      return ended
-    },
-  }
-}
-
-async function nextAnswer({ lines }: Session): Promise<string> {
+async function nextAnswer(session: ClientSession): Promise<string> {
   for (;;) {
-    const { value = 'the command ended' } = await lines.next()
-    if (value.trim() !== '') return value.trim()
+    const line = (await session.nextLine()) ?? 'the command ended'
+    if (line.trim() !== '') return line.trim()
   }
 }

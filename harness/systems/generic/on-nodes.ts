@@ -5,6 +5,7 @@ import type { Access, Shell } from '../../access.ts'
 import { bounded, boundedExtraMs } from '../../bounded-command.ts'
 import { lacksShell, nodeOf, requireAnswer, userShellOn, onNodesOf } from '../../own-commands.ts'
 import { leastTimeoutMs, type Cost } from './sampler/pace.ts'
+import { cpuMsIn } from './sampler/times.ts'
 import { statusCommandKeys, type GenericTarget } from './target.ts'
 import { gistOf } from '../../text/gist.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
@@ -180,13 +181,10 @@ export async function runIn(
   const script = `{ { { ${bounded(command, Math.ceil(timeoutMs / 1000))} 3>&-; code=$?
   printf ${mark}:; times; echo ${mark} $code; printf '\\n${mark} \\n' >&2
 } | ${end} >&3; } 2>&1 | ${end} >&2; } 3>&1`
-  const ending = new RegExp(
-    `${mark}:.*?s\\r?\\n(\\d+)m([\\d.,]+)s (\\d+)m([\\d.,]+)s\\r?\\n.*?${mark} (\\d+)\\r?\\n`,
-    's',
-  )
+  const ending = new RegExp(`${mark}:(.*?)${mark} (\\d+)\\r?\\n`, 's')
   const unmarked = (text: string): string => text.replace(new RegExp(`\\r?\\n${mark}(?: \\r?\\n|$)`), '')
   const text = (output: string): string =>
-    `exit code ${ending.exec(output)?.[5]}\n${unmarked(output.replace(ending, ''))}`
+    `exit code ${ending.exec(output)?.[2]}\n${unmarked(output.replace(ending, ''))}`
   const { stdout, stderr, tookMs } = await shell.run(script, {
     signal,
     evidence: { name, text },
@@ -194,9 +192,9 @@ export async function runIn(
   })
   const ended = ending.exec(stdout)
   if (!ended) throw new Error(`${place} gave no answer`)
-  const at = (group: number): number => Number(ended[group]?.replace(',', '.'))
-  const cpuMs = 1000 * (60 * (at(1) + at(3)) + at(2) + at(4))
-  return { code: at(5), stdout: unmarked(stdout.slice(0, ended.index)), stderr: unmarked(stderr), cpuMs, tookMs }
+  const [, times = '', code] = ended
+  const cpuMs = cpuMsIn(times) ?? 0
+  return { code: Number(code), stdout: unmarked(stdout.slice(0, ended.index)), stderr: unmarked(stderr), cpuMs, tookMs }
 }
 
 /** `results` are in the order of `questionsFor`, and may end before the health check. */

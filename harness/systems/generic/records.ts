@@ -11,12 +11,15 @@ import {
   type KeptConnection,
   type RecordReader,
   type StoredRecord,
+  type WriteCost,
   type Writer,
 } from '../../workload/workload.ts'
 import { sayEnded, type CommandExit, type CommandLimits } from '../../host/commands.ts'
 import { userShellOn } from '../../own-commands.ts'
 import { BaselineTimeout } from './baseline-timeout.ts'
 import { keptConnectionsOf } from './kept-connection.ts'
+import { RepeatedClient, staysRunning } from './repeated-client.ts'
+import { shortestWriteIntervalFor, withCpuTime } from './sampler/slowing.ts'
 import { removesOne, type GenericTarget } from './target.ts'
 import { heldElsewhere, nodesOfShards, shardsOf } from './topology/shard-members.ts'
 import { records } from './writes.ts'
@@ -47,6 +50,9 @@ export class CommandWriter implements Writer {
   readonly #commands: GenericTarget['onThisHost']
   readonly #onNodes: GenericTarget['onNodes']
   readonly #client: ClientSettings
+  /** known after the first write that works, unless the command stays running */
+  cost: WriteCost | undefined
+  readonly #write: RepeatedClient
   readonly #writeTimeout = new BaselineTimeout(writeMs)
   /** by prefix: records that `read` does not list. They exist if `read` is the faulty command. */
   readonly #unlisted = new Map<string, string[]>()
@@ -60,6 +66,7 @@ export class CommandWriter implements Writer {
     this.field = readContent === undefined ? undefined : { longest: longestContent }
     this.#onNodes = onNodes ?? {}
     this.#commands = onThisHost
+    this.#write = new RepeatedClient(target, onThisHost.write ?? '')
   }
 
   async logIn(signal: AbortSignal): Promise<void> {
@@ -82,10 +89,26 @@ export class CommandWriter implements Writer {
 
   async create(name: string, content = 'Haywire'): Promise<CreateAnswer> {
     const { write = '', refused } = this.#commands
+    const env = { HAYWIRE_NAME: name, HAYWIRE_CONTENT: content }
     const ended = await this.#writeTimeout.run(limitMs =>
-      this.#run(write, { HAYWIRE_NAME: name, HAYWIRE_CONTENT: content }, { limitMs }),
+      this.cost || staysRunning(write)
+        ? this.#write.run({ env, line: `${name} ${content}`, limitMs })
+        : this.#measure(write, env, limitMs),
     )
     return writeAnswerOf(ended, refused)
+  }
+
+  async #measure(write: string, env: Record<string, string>, limitMs: number): Promise<CommandExit> {
+    const began = performance.now()
+    const { cpuMs = 0, ...ended } = await withCpuTime(write, script => this.#run(script, env, { limitMs }))
+    const tookMs = performance.now() - began
+    if (ended.code === 0)
+      this.cost = { key: 'clientCommands.write', cpuMs, tookMs, shortestEveryMs: shortestWriteIntervalFor(cpuMs) }
+    return ended
+  }
+
+  close(): Promise<void> {
+    return this.#write.close()
   }
 
   readonly createAt: NonNullable<Writer['createAt']> = async (node, { name, content = 'Haywire' }, limits) => {

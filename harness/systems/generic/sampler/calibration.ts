@@ -8,6 +8,7 @@ import type { CommandInspection } from '../../contract/setup.ts'
 import type { Calibrated } from '../../contract/system.ts'
 import { measuredEndpoints, measuredOnPrimary } from '../command-endpoints.ts'
 import { features } from '../features.ts'
+import { staysRunning } from '../repeated-client.ts'
 import type { GenericTarget } from '../target.ts'
 import { servicesOf } from '../topology/members.ts'
 import { ambiguityCaveats, costCaveats, remoteCaveats } from './caveats.ts'
@@ -15,6 +16,7 @@ import { statusCommandsOn, type RepeatedCommand } from './commands.ts'
 import { notInstalled } from './installed.ts'
 import { measureCommand, type Measurement } from './measure.ts'
 import { calibrationProbe, paceFor, pollRestMs, type Cost } from './pace.ts'
+import { endpointEveryMs, endpointIntervalFor } from './slowing.ts'
 import { endpointAmbiguities } from '../endpoint-ambiguity.ts'
 
 export async function calibrate(access: Access<GenericTarget>, signal: AbortSignal): Promise<Calibrated> {
@@ -113,6 +115,7 @@ function calibrationOf(measured: Measurement, all: Measurement[]): Calibration {
   const together = all.filter(other => other.node === node && (ask ? other.ask : other.probe === probe))
   const sum = (part: keyof Cost): number => together.reduce((total, other) => total + other[part], 0)
   const sampled = probe && paceFor(probe, { cpuMs: sum('cpuMs'), tookMs: sum('tookMs') })
+  const slowed = slowingOf(measured, all)
   if (ask && sampled) sampled.everyMs = Math.round(sum('tookMs') + pollRestMs(sum('tookMs')))
   return {
     key,
@@ -121,8 +124,17 @@ function calibrationOf(measured: Measurement, all: Measurement[]): Calibration {
     tookMs: ask ? sum('tookMs') : tookMs,
     ...(ask && { fromHost: true }),
     ...(sampled && { sampled }),
+    ...(slowed && { slowed }),
     ...(ambiguity && { ambiguity }),
   }
+}
+
+/** The first run of a command that stays running says nothing about its later requests. */
+function slowingOf({ key, node, command }: Measurement, all: Measurement[]): Calibration['slowed'] {
+  if (!key.startsWith('endpoints.') || (node === undefined && staysRunning(command))) return undefined
+  const cpuMs = all.reduce((sum, one) => sum + (one.key === key && one.node === node ? one.cpuMs : 0), 0)
+  const everyMs = endpointIntervalFor(cpuMs, node === undefined ? 'test host' : 'node')
+  return everyMs > endpointEveryMs ? { everyMs, usualMs: endpointEveryMs } : undefined
 }
 
 function sayCost({ key, runs, cpuMs, tookMs, sampled, fromHost }: Calibration): string {

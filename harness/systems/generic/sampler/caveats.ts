@@ -18,7 +18,18 @@ export function costCaveats(byNode: Calibration[][]): string[] {
   return [
     ...(everyMs > usualPeriodMs ? [`${rare}, so a short split brain can be missed`] : []),
     ...(share > cpuShare ? [`${heavy}, which is over their budget of ${Math.round(100 * cpuShare)} %`] : []),
+    ...slowingCaveats(byNode.flat()),
   ]
+}
+
+function slowingCaveats(all: Calibration[]): string[] {
+  const costliest = new Map(all.toSorted((a, b) => a.cpuMs - b.cpuMs).map(one => [one.key, one]))
+  return [...costliest.values()].flatMap(({ key, cpuMs, slowed }) =>
+    slowed
+      ? `\`${key}\` takes ${sayMs(cpuMs)} of CPU, so it runs every ${sayMs(slowed.everyMs)} instead of every ` +
+        `${sayMs(slowed.usualMs)}, and a shorter failure can be missed`
+      : [],
+  )
 }
 
 export function ambiguityCaveats(byNode: Calibration[][]): string[] {
