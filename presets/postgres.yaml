@@ -5,7 +5,7 @@ endpoints:
   sql: tcp://NODE:5432
   # Standbys and proxies accept connections while there is no primary, so only a query shows the whole outage.
   query:
-    command: eval "$SQL_FUNCTIONS"; echo "select 'served'" | on_noted_primary
+    command: eval "$SQL_FUNCTIONS"; query | on_noted_primary && stay_running "$HAYWIRE_DONE" query
     expect: served
 onNodes:
   env:
@@ -91,6 +91,27 @@ onNodes:
         [ "$answer" = "$primary" ] || printf '%s\n' "${answer#"$primary"?}"
       }
 
+      query() { echo "select 'served';"; }
+
+      insertion() { printf '%s\n' "insert into haywire (name, content) values ('$name', \$text\$$content\$text\$);"; }
+
+      # stay_running MARK FUNCTION [OPTION...] gives all further requests to one psql, which exits at an error.
+      stay_running() {
+        [ -n "$1" ] || return 0
+        mark=$1 statement=$2 servers_url=$(primary_url 2000)
+        shift 2
+        echo "$mark"
+        read -r name content || return 0
+        { { print_requests <&3 & } | sql "$@" -v url="$servers_url" -d "$servers_url"; } 3<&0
+      }
+
+      # Each has a new connection, because a server that serves only its open sessions is down for most clients.
+      print_requests() {
+        while "$statement" && printf '%s\n' '\echo HAYWIRE_MEMO=:HOST' "\\echo $mark" && read -r name content; do
+          printf '%s\n' '\connect :url'
+        done
+      }
+
       # A subscriber lacks the test tables, so their first row would stop its replication. $1 is on_node or on_primary.
       require_no_publication() {
         publications=$("$1" <<'END'
@@ -169,17 +190,18 @@ clientCommands:
     END
   write: |
     eval "$SQL_FUNCTIONS"
-    echo "insert into haywire (name, content) values (:'name', :'content')" |
-      on_noted_primary -v VERBOSITY=verbose -v content="$HAYWIRE_CONTENT"
+    name=$HAYWIRE_NAME content=$HAYWIRE_CONTENT
+    insertion | on_noted_primary -v VERBOSITY=verbose && stay_running "$HAYWIRE_DONE" insertion -v VERBOSITY=verbose
   # psql exits at an error, so it prints a name only after the commit.
   writeEach: |
     eval "$SQL_FUNCTIONS"
     url=$(primary_url 0) || exit
     while read -r name content; do
-      printf '%s\n' "insert into haywire (name, content) values ('$name', \$text\$$content\$text\$);" "\\echo $name"
+      insertion
+      printf '%s\n' "\\echo $name"
     done | { sql -d "$url" || echo 'the connection ended'; }
   # Only these SQLSTATEs prove a rollback. A proxy may also report an ERROR if it loses its server after the commit.
-  refused: 'ERROR: +(25006|40001|40P01|42\w{3}|53100):.*|psql: error: connection to server at'
+  refused: 'ERROR: +(25006|40001|40P01|42\w{3}|53100):.*|(psql: error|\\connect): connection to server at'
   read: eval "$SQL_FUNCTIONS"; echo "select name $records" | on_primary
   readContent: eval "$SQL_FUNCTIONS"; echo "select name, content $records order by number" | on_primary
   # A commit that is cancelled while it waits for a standby succeeds too, but with a warning.

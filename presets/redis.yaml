@@ -4,7 +4,9 @@ recognize: ^(?!.*sentinel)(\S*/)?redis(-server)?($|[ :@])|^REDIS_REPLICATION_MOD
 endpoints:
   redis: tcp://NODE:6379
   # Replicas accept connections while there is no master, so only this shows the outage.
-  master: { command: 'eval "$REDIS_FUNCTIONS"; probe_master', expect: served }
+  master:
+    command: eval "$REDIS_FUNCTIONS"; probe_master && stay_running "$HAYWIRE_DONE" probe_again
+    expect: served
 onNodes:
   env:
     # The preset of a fork replaces this.
@@ -65,14 +67,16 @@ onNodes:
       sentinel_port=${sentinel_ports%% *}
 
       # cli SECONDS HOST PORT [WORD...] sends the words, or else the commands on its input. SECONDS may be empty.
-      cli() (
+      cli() (exec_cli "$@")
+
+      exec_cli() {
         seconds=$1 host=${2#\[} number=$3
         shift 3
         [ -z "$password" ] || export REDISCLI_AUTH="$password"
         exec ${seconds:+timeout $seconds} "$product-cli" -h "${host%]}" -p "$number" \
           ${REDIS_USERNAME:+--user "$REDIS_USERNAME"} ${REDIS_TLS_CA_FILE:+--tls --cacert "$REDIS_TLS_CA_FILE"} \
           ${REDIS_TLS_CERT_FILE:+--cert "$REDIS_TLS_CERT_FILE" --key "$REDIS_TLS_KEY_FILE"} "$@"
-      )
+      }
 
       on_node() {
         cli '' "$HAYWIRE_ADDRESS" "$port" -e "$@"
@@ -288,8 +292,12 @@ onNodes:
 
       # commands_to_store KEY VALUE [OPTIONS]. By default they wait for no replica, like a stock client.
       commands_to_store() {
-        value=$(printf %s "$2" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g')
-        printf 'set %s "%s" %s\nwait %s 1000\n' "$1" "$value" "$3" "${REDIS_WAIT_REPLICAS:-0}"
+        value='' rest=$2
+        while plain=${rest%%[\\\"]*} && [ "$plain" != "$rest" ]; do
+          rest=${rest#"$plain"}
+          value=$value$plain\\${rest%"${rest#?}"} rest=${rest#?}
+        done
+        printf 'set %s "%s" %s\nwait %s 1000\n' "$1" "$value$rest" "$3" "${REDIS_WAIT_REPLICAS:-0}"
       }
 
       is_acknowledged() {
@@ -301,6 +309,96 @@ onNodes:
         set -- $(commands_to_store "$@" | on_master)
         echo "$*"
         is_acknowledged "$@"
+      }
+
+      # A server that needs no password rejects the login, and serves the client anyway.
+      read_reply() {
+        while read -r reply; do
+          case $reply in '' | *'AUTH failed'*) ;; *) return 0 ;; esac
+        done
+        return 1
+      }
+
+      # Reads the replies to commands_to_store.
+      read_acknowledgement() {
+        copies=''
+        read_reply && [ "$reply" = OK ] && read -r copies && is_acknowledged OK "$copies"
+      }
+
+      # stay_running MARK FUNCTION serves all further requests.
+      stay_running() {
+        [ -n "$1" ] || return 0
+        while echo "$1" && read -r HAYWIRE_NAME HAYWIRE_CONTENT; do
+          "$2" || return
+        done
+      }
+
+      # The client of the master gets descriptors 4 and 5, and that of the Sentinel 6 and 7.
+      start_clients() {
+        pipes=$(mktemp -d 2>/dev/null) && mkfifo "$pipes/4" "$pipes/5" "$pipes/6" "$pipes/7" || return
+        exec_cli '' "$master" "$master_port" <"$pipes/4" >"$pipes/5" 2>&1 &
+        clients=$!
+        password=${REDIS_SENTINEL_PASSWORD:-$password} \
+          exec_cli '' "$sentinel" "$sentinel_port" <"$pipes/6" >"$pipes/7" 2>/dev/null &
+        clients="$clients $!" carriage_return=$(printf '\r')
+        exec 4>"$pipes/4" 5<"$pipes/5" 6>"$pipes/6" 7<"$pipes/7"
+        rm -r "$pipes"
+      }
+
+      stop_clients() {
+        for client in $clients; do kill -KILL "$client" 2>/dev/null; done
+        clients=''
+      }
+
+      # Like a new client, it asks the Sentinel and logs in for each request. It fails if that Sentinel cannot say.
+      reconnect() {
+        [ -n "$clients" ] || { find_master && start_clients; } || return
+        host=${sentinel#\[}
+        printf '%s\n' "connect ${host%]} $sentinel_port" \
+          "sentinel get-master-addr-by-name $name" "sentinel ckquorum $name" >&6
+        # shellcheck disable=SC2046 # HOST PORT OK
+        set -- $(timeout 0.5 head -n 3 <&7)
+        [ "$3" = OK ] && echo "connect $1 $2" >&4 && return
+        stop_clients
+        last_name=''
+        return 1
+      }
+
+      store_again() {
+        if reconnect; then
+          commands_to_store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT" >&4
+          read_acknowledgement <&5 || fail "$reply $copies"
+        else
+          store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT"
+        fi
+      }
+
+      # An error has two lines too.
+      ask_for_setting() {
+        echo "$*" >&4
+        read_reply <&5 && read -r value <&5 && [ "$reply" = "$3" ] && echo "$value"
+      }
+
+      # Only the lines of INFO end in a carriage return.
+      still_serves() {
+        printf 'info replication\ndbsize\n' >&4
+        replication=''
+        while read_reply <&5 && [ "$reply" != "${reply%"$carriage_return"}" ]; do
+          replication=$replication$reply
+        done
+        case $reply in '' | *[!0-9]*) return 1 ;; esac
+        accepts_writes ask_for_setting
+      }
+
+      # Any doubt is left to the full probe.
+      probe_again() {
+        if reconnect && still_serves; then
+          require_proxy_to_master
+          echo served
+        else
+          stop_clients
+          probe_master
+        fi
       }
 
       # These take on_node, on_master or on_same_master.
@@ -357,7 +455,7 @@ voters: witnesses
 clientCommands:
   inImage: true
   env: { REDIS_PRODUCT: *product, REDIS_FUNCTIONS: *functions }
-  write: eval "$REDIS_FUNCTIONS"; store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT"
+  write: eval "$REDIS_FUNCTIONS"; store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT" && stay_running "$HAYWIRE_DONE" store_again
   # After an error, the client goes on with the next command. So each record has three answers, or else an error.
   writeEach: |
     eval "$REDIS_FUNCTIONS"
@@ -368,15 +466,10 @@ clientCommands:
       done
     }
     print_acknowledged() {
-      while read -r stored; do
-        case $stored in *'AUTH failed'*) continue ;; esac
-        [ "$stored" = OK ] || break
-        read -r copies
-        is_acknowledged "$stored" "$copies" || break
-        read -r key || break
+      while read_acknowledgement && read -r key; do
         echo "$key"
       done
-      echo "not acknowledged: $stored $copies"
+      echo "not acknowledged: $reply $copies"
     }
     on_master ping >/dev/null || exit
     send_records | on_same_master 2>&1 | print_acknowledged
@@ -394,7 +487,7 @@ faults:
   switchover: { do: 'eval "$REDIS_FUNCTIONS"; switch_over' }
 guarantees: [no-automatic-failback]
 dataDirectories: [/data, /bitnami/redis/data]
-# Each write starts two clients. At a higher rate, writes queue up on a test host with two busy cores.
+# During an outage, each write starts its own clients. At a higher rate, they queue up on two busy cores.
 workload: { perSecond: 2, cleanUp: remove }
 limits: { leaderOverlap: 0s }
 dependentKeys:

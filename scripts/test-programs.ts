@@ -21,6 +21,7 @@ const packageOf = {
   busybox: 'busybox',
   openssl: 'openssl',
   curl: 'curl',
+  'redis-check-rdb': 'redis-tools',
 }
 
 /** Set by `npm test` once it has installed all of them. */

@@ -16,7 +16,7 @@ test.for<[string, Variables, string]>([
   expect(presetCalled(preset).run(script, variables).stdout).toBe(expected)
 })
 
-const { onNodes, checks, run } = presetCalled('postgres')
+const { onNodes, clientCommands, checks, run } = presetCalled('postgres')
 
 test.for([
   { error: 'Connection refused', ready: 2, processes: '', role: 1 },
@@ -40,4 +40,19 @@ test.for<[string, string, number]>([
 ])('if the query for publications does %j, with the workload %j, it exits %i', ([answer, HAYWIRE_WORKLOAD, code]) => {
   const script = `psql() { ${answer}; }\n${checks['no-publication-of-test-data']?.command}`
   expect(run(script, { HAYWIRE_WORKLOAD }).status).toBe(code)
+})
+
+test('one psql gets the later writes, each with a new login, and its exit ends the command', () => {
+  const psql = 'psql() { case $* in *url=*) head -n 7; return 3 ;; *) cat >/dev/null; echo a ;; esac; }'
+  const script = `${psql}; printf '%s\\n' "hw-2 it's" 'hw-3 b' | { ${clientCommands.write} }`
+  const { status, stdout } = run(script, { HAYWIRE_ADDRESSES: 'a', HAYWIRE_DONE: 'done' })
+  const request = (values: string): string[] => [
+    `insert into haywire (name, content) values (${values});`,
+    '\\echo HAYWIRE_MEMO=:HOST',
+    '\\echo done',
+  ]
+  expect([status, stdout.trim().split('\n')]).toEqual([
+    3,
+    ['done', ...request("'hw-2', $text$it's$text$"), '\\connect :url', ...request("'hw-3', $text$b$text$")],
+  ])
 })
