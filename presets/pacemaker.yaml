@@ -65,6 +65,7 @@ onNodes:
 checks:
   pacemaker-can-fail-over:
     when: precondition
+    timeout: 3min # it waits up to 2 minutes for a fail count to expire
     command: |
       eval "$PACEMAKER_FUNCTIONS"
       read_status
@@ -87,6 +88,66 @@ checks:
           fail "the constraint ${ban%=*} bans $node, $advice"
         fi
       done
+
+      # <resource_history id="db" migration-threshold="3" fail-count="3" last-failure="Mon Jan  4 01:23:13 2027">
+      # By default a failed start sets the count to INFINITY. A threshold of 0 is off.
+      # shellcheck disable=SC2016 # awk expands it
+      read_attribute='function get(name) { return match($0, " " name "=\"[^\"]*") ? \
+        substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : "" }'
+      failures=$(printf '%s\n' "$status" | awk -v node="$node" "$read_attribute"'
+        function score(text) { return text ~ /INFINITY/ ? 1000000 : text + 0 }
+        /<node name=/ { is_own = get("name") == node }
+        is_own && /<resource_history / {
+          threshold = score(get("migration-threshold"))
+          if (threshold > 0 && score(get("fail-count")) >= threshold) print get("id"), get("last-failure")
+        }')
+      [ -n "$failures" ] || exit 0
+
+      # The parts of $RESOURCE and of all that must run with it, unless they are disabled or may fail.
+      together=$(printf '%s\n' "$colocated" | awk -v first="$RESOURCE" "$read_attribute"'
+        /<rsc_colocation / && get("score") ~ /^[+]?(INFINITY|1000000)$/ { a[++n] = get("rsc"); b[n] = get("with-rsc") }
+        END {
+          found[first]
+          for (round = 1; round <= n; round++)
+            for (i = 1; i <= n; i++) if (a[i] in found || b[i] in found) { found[a[i]]; found[b[i]] }
+          for (id in found) print id
+        }')
+      parts=$(for id in $together; do (RESOURCE=$id; read_status; printf '%s\n' "$resource") 2>/dev/null || :; done |
+        awk '/<resource / && !/ (failure_ignored="true"|target_role="[Ss]topped")/')
+
+      # Prints the seconds of `90`, `2min` or `PT1H30M`, or nothing for another form.
+      in_seconds() {
+        printf '%s\n' "$1" | awk '
+          BEGIN { split("ms .001 msec .001 s 1 sec 1 m 60 min 60 h 3600 hr 3600 S 1 M 60 H 3600 D 86400 W 604800", list)
+            for (i = 1; i in list; i += 2) unit[list[i]] = list[i + 1]; unit[""] = 1 }
+          { text = /^P([0-9]+[WD])*(T([0-9]+[HMS])+)?$/ ? $0 : tolower($0); gsub(/[PT ]/, "", text)
+            while (match(text, /^[0-9]+[A-Za-z]*/)) {
+              part = name = substr(text, 1, RLENGTH); text = substr(text, RLENGTH + 1); sub(/^[0-9]+/, "", name)
+              if (!(name in unit)) exit
+              sum += part * unit[name]
+            }
+            if (text == "") printf "%d\n", sum }'
+      }
+
+      # Pacemaker disregards a count from `failure-timeout` after the last failure on, even if it still shows it.
+      wait_s=0
+      while read -r id last; do
+        contains "$parts" " id=\"${id%:*}(:[0-9]+)?\"" || continue
+        setting=$(crm_resource --resource "${id%:*}" --meta --get-parameter failure-timeout 2>/dev/null) ||
+          [ $? = 105 ] || continue # no such object
+        expiry_s=$(in_seconds "${setting:-0}")
+        [ -n "$expiry_s" ] || continue
+        barred="$id has failed on $node and reached its migration-threshold, so $node cannot take over"
+        cleanup="Fix the cause, and run: crm_resource --cleanup --resource ${id%:*} --node $node"
+        if [ "$expiry_s" = 0 ] || [ -z "$last" ]; then fail "$barred. $cleanup"; fi
+        failed_at=$(date -d "$last" +%s) || continue
+        left_s=$((failed_at + expiry_s + 1 - $(date +%s)))
+        [ "$left_s" -le 121 ] || fail "$barred for another $left_s s (failure-timeout). $cleanup"
+        [ "$left_s" -le "$wait_s" ] || wait_s=$left_s
+      done <<END
+      $failures
+      END
+      sleep "$wait_s"
 faults:
   # The constraint of `crm_resource --move` under another id, because `--clear` would also remove an administrator's.
   switchover:
