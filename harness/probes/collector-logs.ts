@@ -6,7 +6,8 @@ const openFiles = `for title in $(grep -laE '^postgres: (.*: )?logger' /proc/[0-
   process=\${title%/*}
   readlink "$process/exe" >/dev/null || echo hidden
   for file in "$process"/fd/*; do [ -f "$file" ] && readlink "$file"; done
-done 2>/dev/null`
+done 2>/dev/null
+exit 0`
 
 export interface CollectorLogs {
   /** paths in the container, with `*` for the name, which changes at each start */
@@ -16,7 +17,9 @@ export interface CollectorLogs {
 }
 
 export async function collectorLogs(sidecar: Shell, signal: AbortSignal): Promise<CollectorLogs> {
-  const lines = (await sidecar.run(openFiles, { signal })).stdout.split('\n')
+  const { code, stdout, stderr } = await sidecar.run(openFiles, { signal })
+  if (code !== 0) throw new Error(stderr.trim() || `exit code ${code}`)
+  const lines = stdout.split('\n')
   const paths = lines.filter(line => line.startsWith('/')).map(path => path.replace(/ \(deleted\)$/, ''))
   return {
     patterns: paths.map(path => path.replace(/[^/]+(?=\.(?:log|csv|json)$)|\d[^/]*$/, '*')),

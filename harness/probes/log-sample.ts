@@ -30,6 +30,8 @@ export interface LogSpan {
   usualPerSecond?: number
   /** why it could not be read */
   error?: string
+  /** with `error`: the check is listed as not checked, and is not unknown */
+  notFound?: true
 }
 
 /** A distinct log line. `t` and `last` are the times of its first and last occurrence. */
@@ -53,6 +55,8 @@ export interface LogSample {
   told: ToldLine[]
   /** the number of further distinct lines omitted from `told` */
   more: number
+  /** it is a witness or a proxy that has none of the product's logs */
+  noProductLog?: true
 }
 
 export interface Mark {

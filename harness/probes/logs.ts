@@ -12,7 +12,16 @@ import { shortly } from './sampling.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { withOwnConnectionsFolded } from './own-connections.ts'
 import { rounded } from './samples.ts'
-import { type LogSample, type Mark, type DatedLine, readLogs, isErrorLine, sayOf, lineOf } from './log-sample.ts'
+import {
+  type LogSample,
+  type LogSpan,
+  type Mark,
+  type DatedLine,
+  readLogs,
+  isErrorLine,
+  sayOf,
+  lineOf,
+} from './log-sample.ts'
 
 /** Reading takes 0.1 s, but many seconds on a busy emulated machine. This timeout is for a node that hangs. */
 const limitMs = 60_000
@@ -113,10 +122,24 @@ export class ProductLogs {
       since: since.t,
       usual: since.mark.usualPerSecond,
     })
-    const { unknownUnits = [], nodesWithout = [] } = (await this.#found) ?? {}
-    const absent = nodesWithout.includes(node) ? [...this.#product.units, ...this.#product.files] : unknownUnits
-    const unread = { from: sample.since, to: sample.since, lines: 0, dropped: 0, error: 'it was not found' }
-    return { sample: { ...sample, logs: [...sample.logs, ...absent.map(log => ({ log, ...unread }))] }, lines }
+    const found = await this.#found
+    if (!found) return { sample, lines }
+    const empty = { from: sample.since, to: sample.since, lines: 0, dropped: 0 }
+    const logs = [...sample.logs, ...this.#unread(node, found, sample).map(log => ({ ...log, ...empty }))]
+    return { sample: { ...sample, logs, ...(found.othersWithout.includes(node) && { noProductLog: true }) }, lines }
+  }
+
+  #unread(node: string, found: FoundLogs, { logs }: LogSample): Pick<LogSpan, 'log' | 'error' | 'notFound'>[] {
+    const failure = found.unsearched.get(node)
+    if (failure !== undefined) return [{ log: "the product's log", error: `the search for it failed: ${failure}` }]
+    const { units, files } = this.#product
+    const absent = found.nodesWithout.includes(node) ? [...units, ...files] : found.unknownUnits
+    // logs.py skips an optional file that it does not see.
+    const seen = found.files.get(node) ?? []
+    const areGone = !logs.some(({ log }) => seen.some(pattern => isMatch(log, pattern)))
+    const notFound = [...(found.notFound.get(node) ?? []), ...(areGone ? seen : [])]
+    const error = 'it was not found'
+    return [...absent.map(log => ({ log, error })), ...notFound.map(log => ({ log, error, notFound: true as const }))]
   }
 
   async #read(node: string, more: { since?: Mark; agesMs?: number[] }, signal: AbortSignal): Promise<string> {
@@ -145,4 +168,9 @@ export class ProductLogs {
   #onEach<T>(work: (node: string) => Promise<T>): Promise<T[]> {
     return Promise.all(this.#target.nodes.map(({ name }) => work(name)))
   }
+}
+
+function isMatch(path: string, pattern: string): boolean {
+  const parts = pattern.split('*').map(part => RegExp.escape(part))
+  return new RegExp(`^${parts.join('[^/]*')}$`).test(path)
 }

@@ -14,6 +14,7 @@ export interface Logs {
     dropped: number
     usualPerSecond?: number
     error: string | undefined
+    notFound?: true
   }[]
   told: {
     t: number
@@ -25,6 +26,7 @@ export interface Logs {
     times: number
   }[]
   more: number
+  noProductLog?: true
 }
 
 export function parseLogs(value: unknown): Logs | undefined {
@@ -56,6 +58,7 @@ export function parseLogs(value: unknown): Logs | undefined {
     logs,
     told: entries,
     more: value.more as number,
+    ...(value.noProductLog === true && { noProductLog: true }),
   }
 }
 

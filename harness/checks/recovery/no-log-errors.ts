@@ -4,9 +4,9 @@ import { sayMs } from '../../time/duration.ts'
 import { fatalPatternIn, errorPriority, matches, type LogLists } from '../../logs.ts'
 import { cutAtWord } from '../../text/gist.ts'
 import { overloadedHost, type Tolerance } from '../../tolerance.ts'
-import { evidenceOf, nodesOf, readingsOf } from '../analysis/evidence.ts'
+import { evidenceOf, memoized, nodesOf, readingsOf } from '../analysis/evidence.ts'
 import { sinceFault } from '../analysis/faults.ts'
-import { conclude, finding, gap, type Finding } from '../analysis/findings.ts'
+import { conclude, finding, gap, type Finding, type Findings } from '../analysis/findings.ts'
 import { explainedBy, explainedByHost } from '../tolerances/overloaded-host.ts'
 import { floodsIn, logVolume } from '../analysis/log-floods.ts'
 import { listsOf, parseLogs, type Logs } from '../analysis/logs.ts'
@@ -44,51 +44,76 @@ export const noLogErrors: Check = {
   tolerances: [lateStart, expectedLines, kernelErrors, logVolume],
   needs: ['root-shell', 'python'],
   applies: view => evidenceOf(view).samples.has('logs'),
+  // The logs that were found can still fail it.
+  unwatched(view) {
+    const lists = listsOf(view)
+    const isAnyNotFound = lastLogsOf(view).some(({ last }) => last?.value?.logs.some(log => log.notFound))
+    if (!lists || !isAnyNotFound) return undefined
+    const { broken, missing, notFound } = findingsOf(view, lists)
+    if (broken.length + missing.length > 0) return undefined
+    const names = notFound.map(({ why }) => why).join('; ')
+    return `${names}. Correct \`onNodes.logs\`; the other logs have no fatal line`
+  },
+  measure(view) {
+    const nodes = lastLogsOf(view).flatMap(({ node, last }) => (last?.value?.noProductLog ? node : []))
+    const caveat = `the logs of ${nodes.join(', ')} were not checked: none was found (name them in \`onNodes.logs\`)`
+    return nodes.length > 0 ? { caveats: [caveat] } : {}
+  },
   judge(view) {
     const lists = listsOf(view)
     if (!lists) return unknown('the history has no lists of fatal and expected log lines')
-    const nodes = nodesOf(view).map(node => {
-      const { readings, odd } = readingsOf(view, { probe: 'logs', node }, parseLogs)
-      return { node, last: readings.at(-1), odd }
-    })
-    const judged = nodes.flatMap(({ node, last }) =>
-      last?.value ? [{ node, ...judge(view, node, last.value, lists) }] : [],
-    )
-    return conclude({
-      broken: judged.flatMap(({ broken }) => broken),
-      missing: [
-        ...nodes.flatMap(({ odd }) => odd),
-        ...nodes.flatMap(({ node, last, odd: invalid }) =>
-          last?.value || invalid.length > 0
-            ? []
-            : [
-                last
-                  ? finding(
-                      `the logs of ${node} could not be read ${atTime(last.t)}: ${last.error ?? 'no answer'}`,
-                      last.t,
-                    )
-                  : finding(`the logs of ${node} were never read`),
-              ],
-        ),
-        ...judged.flatMap(({ missing }) => missing),
-        ...(nodes.length === 0 ? [finding('the history names no node, so no logs were read')] : []),
-      ],
-      tolerated: judged.flatMap(({ tolerated }) => tolerated),
-      seen: () =>
-        finding(
-          `no fatal line and no unexpected error in the logs of ${judged.map(({ seen }) => seen).join('; ')}`,
-          ...nodes.flatMap(({ last }) => last?.t ?? []),
-        ),
-    })
+    const { notFound, missing, ...findings } = findingsOf(view, lists)
+    return conclude({ ...findings, missing: [...missing, ...notFound] })
   },
+}
+
+const lastLogsOf = memoized(view =>
+  nodesOf(view).map(node => {
+    const { readings, odd } = readingsOf(view, { probe: 'logs', node }, parseLogs)
+    return { node, last: readings.at(-1), odd }
+  }),
+)
+
+function findingsOf(view: ScenarioView, lists: LogLists): Findings & { notFound: Finding[] } {
+  const nodes = lastLogsOf(view)
+  const judged = nodes.flatMap(({ node, last }) =>
+    last?.value ? [{ node, ...judge(view, node, last.value, lists) }] : [],
+  )
+  return {
+    notFound: judged.flatMap(({ notFound }) => notFound),
+    broken: judged.flatMap(({ broken }) => broken),
+    missing: [
+      ...nodes.flatMap(({ odd }) => odd),
+      ...nodes.flatMap(({ node, last, odd: invalid }) =>
+        last?.value || invalid.length > 0
+          ? []
+          : [
+              last
+                ? finding(
+                    `the logs of ${node} could not be read ${atTime(last.t)}: ${last.error ?? 'no answer'}`,
+                    last.t,
+                  )
+                : finding(`the logs of ${node} were never read`),
+            ],
+      ),
+      ...judged.flatMap(({ missing }) => missing),
+      ...(nodes.length === 0 ? [finding('the history names no node, so no logs were read')] : []),
+    ],
+    tolerated: judged.flatMap(({ tolerated }) => tolerated),
+    seen: () =>
+      finding(
+        `no fatal line and no unexpected error in the logs of ${judged.map(({ seen }) => seen).join('; ')}`,
+        ...nodes.flatMap(({ last }) => last?.t ?? []),
+      ),
+  }
 }
 
 function judge(
   view: ScenarioView,
   node: string,
-  { since, startedAt, logs, told: entries, more }: Logs,
+  { since, startedAt, logs, told: entries, more, noProductLog }: Logs,
   lists: LogLists,
-): { broken: Finding[]; missing: Finding[]; tolerated: Tolerance[]; seen: string } {
+): { broken: Finding[]; missing: Finding[]; notFound: Finding[]; tolerated: Tolerance[]; seen: string } {
   const explained = entries.map(line => {
     const bad = fatalPatternIn(lists, line)
     return {
@@ -101,7 +126,8 @@ function judge(
   const missing: Finding[] = more > 0 ? [finding(`${node}: ${more} more errors are not in the history`)] : []
   const floods = floodsIn(view, node, logs)
   const tolerated = floods.tolerated ? [logVolume] : []
-  const spans = logs.map(({ log, from, to, dropped, error }) => {
+  const [notFound, sought] = [logs.filter(log => log.notFound), logs.filter(log => !log.notFound)]
+  const spans = sought.map(({ log, from, to, dropped, error }) => {
     if (error !== undefined) missing.push(gap('log', `${node}: ${log} could not be read: ${error}`, to))
     if (dropped > 0)
       missing.push(finding(`${node}: ${dropped} lines of ${log} were dropped because there were too many`, to))
@@ -142,11 +168,13 @@ function judge(
   }
   // The last seconds of a log may not have reached the disk before the power loss.
   const reboot = hasRebooted ? ` (rebooted ${atTime(startedAt)}, so its last lines before that may be missing)` : ''
+  const read = noProductLog ? "none of the product's logs" : spans.join(', ')
   return {
     broken,
     missing,
+    notFound: notFound.map(({ log, to }) => gap('log', `${node}: ${log} was not found`, to)),
     tolerated,
-    seen: `${node}: ${spans.join(', ')}${reboot}${entries.length > 0 ? `; ${entries.length} expected` : ''}`,
+    seen: `${node}: ${read}${reboot}${entries.length > 0 ? `; ${entries.length} expected` : ''}`,
   }
 }
 

@@ -36,10 +36,14 @@ export function commandTests({ onNodes, onThisHost }: GenericTarget): CommandIns
 async function lookForLogs(access: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
   const found = await findLogs(access, productLog(access.target), signal)
   if (!found) return "the containers' output, and those of the files that exist"
-  const { units, files, unknownUnits, nodesWithout, whyNone } = found
+  const { units, files, unknownUnits, nodesWithout, whyNone, notFound, unsearched } = found
+  const failures = Array.from(unsearched, ([node, why]) => `the search failed on ${node}: ${why}`)
+  if (failures.length > 0) throw new Error(failures.join('\n'))
   if (unknownUnits.length > 0) throw new Error(`no node has the unit ${unknownUnits.join(' or ')}`)
   if (whyNone) return `warning: logs will not be checked: ${whyNone}`
   if (nodesWithout.length > 0) throw new Error(`none of the logs was found on ${nodesWithout.join(', ')}`)
+  const unread = [...notFound].flatMap(([node, logs]) => logs.map(log => `${log} on ${node}`))
+  if (unread.length > 0) return `warning: not found, and so not checked: ${unread.join(', ')}`
   return `found ${[...new Set([...units.values(), ...files.values()].flat())].join(', ') || 'none of the units'}`
 }
 
