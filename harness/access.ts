@@ -1,4 +1,5 @@
 // The interfaces through which Haywire reaches a cluster: shells and consoles over SSH, power control and switch ports.
+import type { StopEnding } from './history/schema/fault.ts'
 import type { ProcessIdentity } from './host/process-identity.ts'
 import type { SshAccess, Target } from './target/target.ts'
 import type { SourceOptions, SourceResult } from './source-result.ts'
@@ -145,8 +146,8 @@ export interface NetworkCards {
 
 /** What the reboot of a container needs besides `Power.on`. */
 export interface Restarter {
-  /** Stops it gracefully, and resolves when it has exited. */
-  stop(): Promise<void>
+  /** Stops it gracefully, and resolves when it has exited. Tells `stopped` how that ended. */
+  stop(stopped?: (ending: StopEnding) => void): Promise<void>
   /** The time of its last start, as the engine prints it. */
   startedAt(): Promise<string>
 }
@@ -172,8 +173,8 @@ export interface Container {
   mainProcess(): Promise<ProcessIdentity | undefined>
   /** Signals its PID 1. The restart policy stays in force. */
   signalMain(signal: 'KILL' | 'STOP'): Promise<void>
-  /** Stops it as `docker stop` does. */
-  stop(): Promise<void>
+  /** Stops it as `docker stop` does, but with more time. Tells `stopped` how that ended. */
+  stop(stopped?: (ending: StopEnding) => void): Promise<void>
   cpuLimit(): Promise<CpuLimit>
   limitCpu(limit: CpuLimit): Promise<void>
   /** Counts a process of its sidecar against its own memory limit. */

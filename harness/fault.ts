@@ -1,6 +1,7 @@
 // Defines faults, which are plain data, and fault kinds, which inject, prove and heal them.
 import type { Access, PowerAction } from './access.ts'
 import type { Dropped, Effect } from './history/history.ts'
+import type { StopEnding } from './history/schema/fault.ts'
 import type { FaultAsStep } from './fault-step.ts'
 import type { Need } from './target/needs.ts'
 import { deviceOf, type Target } from './target/target.ts'
@@ -41,6 +42,8 @@ export interface FaultContext {
   unproven?: 'failed' | 'interrupted' | undefined
   /** Call this if `inject` has waited for a person, and has watched the proof meanwhile. */
   doneByHand?(): void
+  /** Call this from `inject` or `prove` with how a graceful stop ended, so that the verdict can name a kill. */
+  stopped?: ((ending: StopEnding) => void) | undefined
   /** Call this before injecting, once the node is set up to undo the fault by itself. */
   armed(how: string): void
 }

@@ -306,12 +306,14 @@ class OpenLease implements Lease {
     if (!kind) throw new Error(`unknown fault ${fault.kind}; the faults are: ${Object.keys(kinds).join(', ')}`)
     using limit = limited(faultLimitMs(access.target) + extraTimeOf(fault, kinds).lastsMs, over)
     let waitedForPerson = false
+    let stop: FaultEvent['stop']
     const context: FaultContext = {
       access,
       lease: id,
       deadlineMs: this.#lengthMs + guardianGraceMs + nodeGraceMs,
       signal: limit.signal,
       doneByHand: () => (waitedForPerson = true),
+      stopped: ending => (stop = (ending.killed ?? ending.extraMs) ? ending : undefined),
       armed: detail => journal.append({ type: 'lease', id, phase: 'armed', by: 'harness', detail }),
     }
     const owner = identityOf(process.pid)
@@ -359,11 +361,10 @@ class OpenLease implements Lease {
       this.#provenAtMs = performance.now()
       this.#watched.provenAt = this.#now
       journal.append({ type: 'lease', id, phase: 'proven', by: 'harness', detail: proof.evidence })
-      this.#record(
-        'proven',
-        proof.evidence,
-        waitedForPerson ? { notBefore } : { tookMs: Math.ceil(performance.now() - startedMs) },
-      )
+      this.#record('proven', stop?.killed ? `${proof.evidence}; the stop ended in a kill` : proof.evidence, {
+        ...(waitedForPerson ? { notBefore } : { tookMs: Math.ceil(performance.now() - startedMs) }),
+        ...(stop && { stop }),
+      })
     } catch (cause) {
       this.unproven = limit.signal.aborted ? 'interrupted' : 'failed'
       const unproven = new NotProven(`${fault.title}: not proven, so the result is inconclusive: ${messageOf(cause)}`, {
@@ -489,7 +490,7 @@ class OpenLease implements Lease {
     detail: string,
     more: Pick<
       FaultEvent,
-      'limitMs' | 'effect' | 'drops' | 'description' | 'dependents' | 'notBefore' | 'plannedOutage' | 'tookMs'
+      'limitMs' | 'effect' | 'drops' | 'description' | 'dependents' | 'notBefore' | 'plannedOutage' | 'tookMs' | 'stop'
     > = {},
   ): void {
     const { node, isChange } = this.fault

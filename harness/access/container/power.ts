@@ -70,6 +70,6 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
     on,
     freezer,
     disks: containerDisks(node),
-    restarter: { ...dockerRestarter(node.socket, node.id), stop: () => containerControl(node).stop() },
+    restarter: { ...dockerRestarter(node.socket, node.id), stop: stopped => containerControl(node).stop(stopped) },
   }
 }

@@ -10,9 +10,15 @@ import { finding, type Finding } from './findings.ts'
 import { readConnected } from './answers.ts'
 import { onsetOf } from './in-flight.ts'
 import { faultsBehind, jointAmong } from './joint-faults.ts'
-import { blockedPings, lateDuringAudits, noMajority, presenterPause } from '../tolerances/outages.ts'
+import { blockedPings, lateDuringAudits, noMajority, presenterPause, slowStop } from '../tolerances/outages.ts'
 import { longestOfEach, observedOutagesOf, type Observer } from './observed-outages.ts'
-import { isSlowedByAudits, probeInterruptionsOf, withoutPauses, type ProbeInterruption } from './interruptions.ts'
+import {
+  isSlowedByAudits,
+  probeInterruptionsOf,
+  withoutPauses,
+  withoutSlowStops,
+  type ProbeInterruption,
+} from './interruptions.ts'
 import {
   firstFault,
   pingProbes,
@@ -96,8 +102,10 @@ export function analyzeEndpoints(
           tolerated.add(lateDuringAudits)
           return []
         }
-        const counted = withoutPauses(view, interruption)
-        if (counted !== interruption) tolerated.add(presenterPause)
+        const unpaused = withoutPauses(view, interruption)
+        if (unpaused !== interruption) tolerated.add(presenterPause)
+        const counted = withoutSlowStops(view, unpaused)
+        if (counted !== unpaused) tolerated.add(slowStop)
         const countedFrom = exclusions.find(({ to }) => to === interruption.after)?.until
         return [countedFrom === undefined ? counted : { ...counted, countedFrom }]
       })

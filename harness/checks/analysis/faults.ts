@@ -23,6 +23,8 @@ export interface FaultTimeline {
   healing?: number
   /** the cluster ended it by rebooting its node or powering it on; `phases.healed` is then the time of that */
   cutShort?: true
+  /** the part of a graceful stop that the container engine's default timeout would have cut off */
+  extraTime?: { from: number; to: number }
   /** a person injected it */
   byHand?: true
   /** Nothing was injected into this node: it needs this device, which has the fault. */
@@ -50,7 +52,7 @@ export const faultsOf = memoized(view =>
 /** Everything that Haywire has to prove and heal. */
 export const leasesOf = memoized((view): FaultTimeline[] => {
   const faults = new Map<string, FaultTimeline>()
-  for (const { id, fault, node, phase, t, effect, drops, detail, tookMs, notBefore } of evidenceOf(view).faults) {
+  for (const { id, fault, node, phase, t, effect, drops, detail, tookMs, notBefore, stop } of evidenceOf(view).faults) {
     const timeline = faults.get(id) ?? {
       id,
       fault,
@@ -66,6 +68,10 @@ export const leasesOf = memoized((view): FaultTimeline[] => {
     if (healMs > 0) timeline.healing ??= t - healMs
     if (typeof notBefore === 'number' && notBefore < t)
       Object.assign(timeline, { began: Math.max(timeline.began, notBefore), byHand: true })
+    if (stop?.extraMs && tookMs !== undefined) {
+      const to = t - tookMs + stop.waitedMs
+      timeline.extraTime = { from: to - stop.extraMs, to }
+    }
     timeline.phases[phase] ??= t
     faults.set(id, timeline)
   }
@@ -126,9 +132,9 @@ export function describeFault({ fault, node, through }: Pick<FaultTimeline, 'fau
   return fault === storedId('fault', 'drop-from-peer') ? 'the partition' : `${fault} on ${through ?? node}`
 }
 
-/** The time from which a fault's length is counted. The wait for a person is no part of it. */
-export function struckAt({ byHand, began, phases }: FaultTimeline): number {
-  return (byHand && phases.proven) ?? began
+/** The time from which a fault's length is counted. A wait for a person or a slow stop is no part of it. */
+export function struckAt({ byHand, began, phases, extraTime }: FaultTimeline): number {
+  return (byHand && phases.proven) ?? began + (extraTime ? extraTime.to - extraTime.from : 0)
 }
 
 /** When a fault was healed; Infinity if it was not. */

@@ -12,7 +12,15 @@ import { attemptsOf, paceOf, pauseMs } from '../analysis/ledger.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { spentOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
-import { briefFault, faultedNode, noMajority, plannedOutage, presenterPause, settlesMs } from '../tolerances/outages.ts'
+import {
+  briefFault,
+  faultedNode,
+  noMajority,
+  plannedOutage,
+  presenterPause,
+  settlesMs,
+  slowStop,
+} from '../tolerances/outages.ts'
 import { atTime, limitOf, fromTo, missingLimit, describeAgainstLimit } from '../analysis/format.ts'
 import { partialOutagesIn, withUnresolved, writeOutagesOf, type OutageCheck } from '../analysis/unresolved-outages.ts'
 import { mergeWindows, observationWindowOf, type TimeWindow } from '../analysis/windows.ts'
@@ -28,6 +36,8 @@ import {
 import type { Writes } from '../../presentation.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { pausedMs } from '../tolerances/pauses.ts'
+import { extraStopMs } from '../tolerances/slow-stops.ts'
 import { plannedOutagesOf } from '../tolerances/planned-outages.ts'
 
 export interface StallFacts {
@@ -66,7 +76,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
     statement,
     bounds: ['writeStallMs'],
     needs: ['workload'],
-    tolerances: [briefFault, faultedNode, lostBackend, noMajority, plannedOutage, presenterPause],
+    tolerances: [briefFault, faultedNode, lostBackend, noMajority, plannedOutage, presenterPause, slowStop],
     applies: view => limitOf(view, 'writeStallMs') !== undefined && attemptsOf(view, writes).length > 0,
     outagesIn,
     judge(view) {
@@ -118,7 +128,8 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
           misrouted.length > 0 && lostBackend,
           closed.some(endsInStall) && noMajority,
           planned.some(endsInStall) && plannedOutage,
-          stalls.some(({ from, to, ms, untriedMs = 0 }) => ms < to - from - untriedMs) && presenterPause,
+          stalls.some(stall => pausedMs(view, stall) > 0) && presenterPause,
+          stalls.some(stall => stall.to - stall.from > settlesMs && extraStopMs(view, stall) > 0) && slowStop,
         ],
         broken: tooLong
           .filter(stall => stall.byMs > 0 && !inDoubt.some(({ fault }) => during(fault, stall)))

@@ -4,6 +4,7 @@ import type { Container } from '../../access.ts'
 import { identityOf } from '../../host/process-identity.ts'
 import type { ContainerAccess } from '../../target/target.ts'
 import { outputOf } from '../output.ts'
+import { stopGracefully } from '../stop-gracefully.ts'
 import { holdAddresses } from './addresses.ts'
 import { containerDisks } from './disks.ts'
 import { dockerAt, helperOptions, ignoring } from './docker.ts'
@@ -23,8 +24,9 @@ export function containerControl(node: ContainerAccess): Container {
       await inHelper(node, script, { PidMode: 'host', CapAdd: ['KILL'] })
     },
 
-    async stop() {
-      await container.stop().catch(ignoring(304))
+    async stop(stopped) {
+      const ending = await stopGracefully(container)
+      if (ending) stopped?.(ending)
       await holdAddresses(node)
       // An operating system that shuts down writes everything back.
       await containerDisks(node)?.sync(node.disks?.map(({ directory }) => directory) ?? [])

@@ -3,6 +3,7 @@ import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultKind, FaultPlan } from '../../fault.ts'
 import { message } from '../../message.ts'
 import type { Target } from '../../target/target.ts'
+import { watchForKill } from './killed-pod.ts'
 import { awaitReturn, plannedLoss, prepared, proveGone, requestDeletion, returnMs, type PodReference } from './pods.ts'
 import { asHazard, replaceablePod } from './refusals.ts'
 
@@ -31,7 +32,10 @@ export const deletePodKind: FaultKind<PodRemoval> = {
 
   prepare: async (_parameters, node, context) => ({ pod: await replaceablePod(node, context) }),
   inject: ({ pod }, _node, context) => requestDeletion(prepared(pod), context),
-  prove: ({ pod }, _node, context) => proveGone([prepared(pod)], context),
+  async prove({ pod }, _node, context) {
+    using _ = watchForKill(prepared(pod), context)
+    return await proveGone([prepared(pod)], context)
+  },
   heal: () => Promise.resolve(),
   proveHealed: async (_parameters, node, context) => ({ proven: true, evidence: await awaitReturn(node, context) }),
 

@@ -9,6 +9,7 @@ import { podsOn } from '../../kubernetes/workers.ts'
 import { message } from '../../message.ts'
 import { plannedWorkerOf } from '../../target/target.ts'
 import { cordon, cordonMark, isCordoned, requireSchedulable, uncordon } from './cordon.ts'
+import { watchForKill } from './killed-pod.ts'
 import {
   awaitReturn,
   exists,
@@ -63,10 +64,13 @@ export const drainWorkerKind: FaultKind<Drain> = {
 
   async inject({ worker, pods }, _node, context) {
     await cordon(prepared(worker), context)
+    // The member's pod may end while another one's eviction is still refused.
+    using _ = watchForKill(prepared(pods?.[0]), context)
     for (const pod of prepared(pods)) await evictOrAwaitMove(pod, context)
   },
 
   async prove({ worker, pods, spared = [] }, _node, context) {
+    using _ = watchForKill(prepared(pods?.[0]), context)
     const proof = await proveGone(prepared(pods), context)
     const left = spared.length > 0 ? `; not evicted: ${spared.join(', ')}` : ''
     return proof.proven ? { proven: true, evidence: `${worker} is cordoned; ${proof.evidence}${left}` } : proof

@@ -48,9 +48,9 @@ export const shutDownKind: FaultKind<PowerOff> = {
     },
   ],
 
-  async inject(_parameters, node, { access, signal }) {
+  async inject(_parameters, node, { access, signal, stopped }) {
     const container = access.container?.(node)
-    if (container) return container.stop()
+    if (container) return container.stop(stopped)
     // The connection may be closed before the command has ended.
     const ended = await access
       .root(node)

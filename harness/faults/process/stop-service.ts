@@ -9,6 +9,7 @@ import { eventually, type PollResult } from '../../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
 import { asRoot, proofOf, serviceMs, serviceWithin, unlessOff } from '../on-node.ts'
 import { processesOf } from './processes.ts'
+import { noteTimedOutUnits } from './timed-out-units.ts'
 import { rootRuns, armedRuns } from '../planned.ts'
 
 interface StopService {
@@ -76,7 +77,12 @@ export const stopServiceKind: FaultKind<StopService> = {
     await asRoot(node, `${onlyIfArmed(lease)}\n${stop(unit)}`, context)
   },
 
-  prove: ({ unit }, node, context) => untilItIs(['inactive', 'failed'], unit, node, context),
+  async prove({ unit }, node, context) {
+    const startedMs = performance.now()
+    const proof = await untilItIs(['inactive', 'failed'], unit, node, context)
+    await noteTimedOutUnits({ node, services: [unit], waitedMs: performance.now() - startedMs }, context)
+    return proof
+  },
 
   async inForce({ unit, untilStarted }, node, context) {
     const { state } = await inspect(unit, node, context)

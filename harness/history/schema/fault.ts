@@ -15,6 +15,19 @@ const dropped = z.strictObject({
 /** The traffic that a network fault drops at its node. An absent list means all. */
 export type Dropped = ObjectOf<typeof dropped>
 
+const stopEnding = z.strictObject({
+  of: z.enum(['container', 'pod', 'unit']),
+  units: z.array(z.string()).optional().describe('The systemd units that did not stop in time.'),
+  waitedMs: z.number().describe('How long the stop took, from the start of the injection.'),
+  killed: z
+    .enum(['timeout', 'signal-ignored', 'early'])
+    .optional()
+    .describe('It ended in a kill: at its timeout, there because PID 1 ignores the stop signal, or before it.'),
+  extraMs: z.number().optional().describe("The last part of waitedMs, which the engine's default would not allow."),
+})
+/** How a stop ended that was meant to be graceful. */
+export type StopEnding = ObjectOf<typeof stopEnding>
+
 export const faultEvent = z
   .strictObject({
     t,
@@ -41,6 +54,7 @@ export const faultEvent = z
       .number()
       .optional()
       .describe('With proven, for a fault that waited for a person: it cannot have taken effect before this time.'),
+    stop: stopEnding.optional().describe('With proven, for a graceful stop that was killed or given extra time.'),
     drops: dropped
       .optional()
       .describe('With requested, for a network fault: which traffic it drops. An absent list means all.'),

@@ -11,8 +11,8 @@ export const byEngine: RebootMethod = {
     await requireRestorable(node, access.power(node), signal)
     return restarterOf(node, access).startedAt()
   },
-  async request(_before, node, { access, signal }) {
-    await restarterOf(node, access).stop()
+  async request(_before, node, { access, signal, stopped }) {
+    await restarterOf(node, access).stop(stopped)
     await access.power(node).on(signal)
   },
   async finish(before, node, context) {

@@ -31,7 +31,7 @@ export interface RebootMethod {
   whyImpossible?(node: string, target: Target): string | undefined
   /** Identifies the present boot, and changes nothing. Rejects if a reboot would be unsafe, or could not be proven. */
   inspect(node: string, context: Reaching): Promise<string>
-  request(before: Before, node: string, context: Reaching): Promise<string | void>
+  request(before: Before, node: string, context: Reaching & Pick<FaultContext, 'stopped'>): Promise<string | void>
   /** Completes a request of several parts that has stopped halfway. */
   finish?(before: Before, node: string, context: FaultContext): Promise<void>
   /** May reject with an AccessError while the node is down. */

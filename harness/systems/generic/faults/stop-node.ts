@@ -3,6 +3,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf, serviceWithin } from '../../../faults/on-node.ts'
 import { runsAs } from '../../../faults/process/processes.ts'
+import { noteTimedOutUnits } from '../../../faults/process/timed-out-units.ts'
 import { message } from '../../../message.ts'
 import { nodeOf, actionLimitMs } from '../../../own-commands.ts'
 import { eventually } from '../../../time/eventually.ts'
@@ -80,7 +81,13 @@ export const stopNodeKind: FaultKind<StopNode> = {
     }
   },
 
-  inject: ({ stop }, node, context) => runSource(stop, { ...context, node, called: 'stop' }),
+  async inject({ stop, services = [] }, node, context) {
+    const startedMs = performance.now()
+    const said = await runSource(stop, { ...context, node, called: 'stop' })
+    const units = services.filter(service => !service.startsWith('/')).flatMap(service => service.split('|'))
+    await noteTimedOutUnits({ node, services: units, waitedMs: performance.now() - startedMs }, context)
+    return said
+  },
 
   prove: ({ stop, provenByHealth }, node, { access, signal }) =>
     proofOf(

@@ -1,6 +1,7 @@
 // A pod is deleted by its uid, and only if it would return unharmed.
 import { expect, test } from 'vitest'
 import { deletePod, deletePodKind } from '../../../../harness/faults/kubernetes/delete-pod.ts'
+import { membersOf } from '../../../../harness/kubernetes/members.ts'
 import type { Target } from '../../../../harness/target/target.ts'
 import { fakePod } from '../../kubernetes/fake-kubectl.ts'
 import { ownedBy, podCluster, type PodChanges } from './cluster.ts'
@@ -57,4 +58,22 @@ test('the plan names the data that goes with the pod', () => {
   expect(deletePodKind.plan?.({}, 'db-0', target).do).toContain(
     'this deletes the data in its emptyDir volumes for good: data',
   )
+})
+
+test.for([
+  [137, { of: 'pod', waitedMs: 30_000, killed: 'timeout' }],
+  [143, undefined],
+] as const)('a container that exits with %i', async ([exitCode, stop]) => {
+  const { leases, on, put, parts, calls } = podCluster()
+  const gone = 'fieldSelector=metadata.name'
+  on(gone, { json: { items: [fakePod('db-0')] } })
+  const injected = leases.inject(deletePod('db-0'))
+  await expect.poll(() => calls().join(), { timeout: 20_000 }).toContain(gone)
+  const state = { terminated: { exitCode, reason: 'Error' } }
+  put(fakePod('db-0', { status: { containerStatuses: [{ name: 'db', ready: false, restartCount: 0, state }] } }))
+  const runs = async () => (await membersOf(parts.access.target).podOf('db-0'))?.running
+  await expect.poll(runs, { timeout: 20_000 }).toBe(false)
+  on(gone, { json: { items: [] } })
+  await injected
+  expect(parts.faults().at(-1)?.stop).toEqual(stop)
 })

@@ -38,3 +38,15 @@ test('the undo on the node also starts the active units that stop with it', asyn
   expect(machine.commands.join()).toMatch(/systemctl start\W+corosync\W+pacemaker\W+page/)
   expect(stopServiceKind.dependents?.(found)).toEqual(['pacemaker', 'page'])
 })
+
+test.for([
+  ['timeout', [{ of: 'unit', units: ['db.service'], killed: 'timeout' }]],
+  ['success', []],
+] as const)('a stop whose result is %s', async ([result, expected]) => {
+  const machine = new ScriptedMachine()
+  machine.answers['systemctl show'] = `Id=db.service\nActiveState=failed\nResult=${result}\n`
+  const endings: object[] = []
+  const context = { access: machine, lease: 'x', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
+  await stopServiceKind.prove({ unit: 'db' }, 'primary-node', { ...context, stopped: one => endings.push(one) })
+  expect(endings).toMatchObject(expected)
+})
