@@ -1,23 +1,21 @@
-// `npm run presets [-- CASE [PART...]]`: tests presets against their software on default settings.
+// `npm run presets [-- CASE [PART...] --version V --image NAME]`: tests presets on their software's default settings.
 import { resolve } from 'node:path'
 import { exitCodes } from '../app/exit.ts'
 import { ensureBase } from '../harness/engine/base.ts'
 import { openEngine } from '../harness/engine/open.ts'
 import { whyNoCompose, whyNoContainers } from './container-engine.ts'
-import { caseNames, partsOf, readCase } from './presets/cases.ts'
+import { partsOf } from './presets/cases.ts'
 import { runParts } from './presets/parts.ts'
+import { requestFrom } from './presets/request.ts'
 import { tableOf, type Row } from './presets/table.ts'
 import { interrupted, say, script } from './stages.ts'
 
 await script(async () => {
-  const [name, ...parts] = process.argv.slice(2)
-  if (name !== undefined && !caseNames().includes(name))
-    return { code: exitCodes.usage, next: `The cases are: ${caseNames().join(', ')}` }
-  const cases = (name === undefined ? caseNames() : [name]).map(readCase)
-  const known = cases.flatMap(partsOf)
-  if (parts.some(part => !known.includes(part)))
-    return { code: exitCodes.usage, next: `The parts of ${name} are: ${known.join(', ')}` }
-  const unfit = (await whyNoContainers()) ?? (await whyNoCompose())
+  const request = requestFrom(process.argv.slice(2))
+  if ('mistake' in request) return { code: exitCodes.usage, next: request.mistake }
+  const { cases, parts, image } = request
+  const onlyBuilds = parts.length > 0 && parts.every(part => part === 'image')
+  const unfit = (await whyNoContainers()) ?? (onlyBuilds ? undefined : await whyNoCompose())
   if (unfit !== undefined) return { code: exitCodes.unfit, next: `The contract cannot run here: ${unfit}` }
 
   const engine = await openEngine(say)
@@ -26,7 +24,7 @@ await script(async () => {
   const out = resolve('runs/presets', new Date().toISOString().replaceAll(/[-:]|\.\d+/g, ''))
   const rows: Row[] = []
   for (const one of cases)
-    for await (const row of runParts(one, parts.length > 0 ? parts : partsOf(one), { base, out })) rows.push(row)
+    for await (const row of runParts(one, parts.length > 0 ? parts : partsOf(one), { base, out, image })) rows.push(row)
 
   if (rows.length > 0) process.stdout.write(`\n${tableOf(rows)}\n`)
   interrupted.throwIfAborted()

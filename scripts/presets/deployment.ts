@@ -6,10 +6,11 @@ import { composeLabels, startProject } from '../../harness/engine/attached/compo
 import { interrupted, say } from '../stages.ts'
 import type { Case } from './cases.ts'
 import { docker } from './docker.ts'
-import { imageNamed } from './images.ts'
+import type { Images } from './images.ts'
 
 export class Deployment implements AsyncDisposable {
   readonly #case: Case
+  readonly #images: Images
   readonly #project: string
   readonly #ofProject: string
   readonly #toolLabel: string
@@ -17,8 +18,9 @@ export class Deployment implements AsyncDisposable {
   #file: string | undefined
   #compose: ChildProcess | undefined
 
-  constructor(one: Case) {
+  constructor(one: Case, images: Images) {
     this.#case = one
+    this.#images = images
     this.#project = `haywire-contract-${one.name}`
     this.#ofProject = `--filter=label=${composeLabels.project}=${this.#project}`
     this.#toolLabel = `io.haywire.contract=${one.name}`
@@ -31,7 +33,7 @@ export class Deployment implements AsyncDisposable {
     say(`\nstarting ${file}`)
     await startProject(file, {
       project: this.#project,
-      environment: {},
+      environment: { CONTRACT_IMAGE: this.#images.server },
       spawned: child => (this.#compose = child),
       signal: interrupted,
     })
@@ -56,11 +58,11 @@ export class Deployment implements AsyncDisposable {
     return name
   }
 
-  /** The arguments of `docker run` or `docker create` for a program of the case's image, run in its folder. */
+  /** The arguments of `docker run` or `docker create` for a program of the client's image, run in the case's folder. */
   tool(program: string): string[] {
     const { name, folder } = this.#case
     const inFolder = [`--volume=${dirname(folder)}:/cases:ro`, `--workdir=/cases/${name}`]
-    return [`--label=${this.#toolLabel}`, ...inFolder, `--entrypoint=${program}`, imageNamed(name)]
+    return [`--label=${this.#toolLabel}`, ...inFolder, `--entrypoint=${program}`, this.#images.client]
   }
 
   async saveLogs(folder: string): Promise<void> {

@@ -1,46 +1,56 @@
-// Builds the images of a case. The engine's cache makes a second build quick.
-import { hash } from 'node:crypto'
-import { globSync, mkdtempDisposableSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+// Provides the images of a case. The engine's cache makes a second build quick.
+import { readFileSync, realpathSync } from 'node:fs'
+import { join } from 'node:path'
 import type { BaseImage } from '../../harness/engine/base.ts'
-import { installFromCondaForge } from '../conda-forge.ts'
 import { quiet } from '../stages.ts'
-import type { Case } from './cases.ts'
-import { docker } from './docker.ts'
+import { baseFor } from './bases.ts'
+import type { Case, Origin } from './cases.ts'
+import { build, docker, idOf } from './docker.ts'
 
-export function imageNamed(name: string): string {
-  return `haywire/contract-${name}`
+export interface Images {
+  /** for the services of the compose file */
+  server: string
+  /** for the independent client, and for sending signals. It is always the case's own, and has a shell. */
+  client: string
 }
 
-export async function buildImagesOf({ name, folder, conda, npm }: Case, base: BaseImage): Promise<void> {
-  const from = conda.length > 0 ? await baseWith({ conda, npm }, base) : base.tag
-  await build(imageNamed(name), { folder, from })
-  for (const file of globSync('*.Dockerfile', { cwd: folder }))
-    await build(imageNamed(basename(file, '.Dockerfile')), { folder, from, file })
+/** `named` replaces the case's own image on the servers. */
+export function imagesOf(one: Case, named?: string): Images {
+  const own = `haywire/contract-${one.name}:${one.version}`
+  return { server: named ?? own, client: hasClientStage(one) ? `${own}-client` : own }
 }
 
-async function baseWith({ conda: packages, npm }: Pick<Case, 'conda' | 'npm'>, base: BaseImage): Promise<string> {
-  const tag = `${imageNamed('conda')}:${hash('sha256', [base.id, ...packages, ...npm].join(' ')).slice(0, 16)}`
-  if ((await docker('images', '--quiet', tag)).length > 0) return tag
-  using context = mkdtempDisposableSync(join(tmpdir(), 'haywire-conda-'))
-  const place = { into: join(context.path, 'conda'), runAt: '/opt/conda' }
-  const failure = await installFromCondaForge(packages.join(', '), packages, place)
-  if (failure !== undefined) throw new Error(failure)
-  for (const name of npm) {
-    const { ok } = await quiet(name)`npm install --global --prefix ${place.into} --ignore-scripts ${name}`
-    if (!ok) throw new Error(`${name} could not be installed`)
-  }
-  writeFileSync(join(context.path, 'Dockerfile'), `ARG BASE\nFROM $BASE\nCOPY conda ${place.runAt}\n`)
-  await build(tag, { folder: context.path, from: base.tag })
-  return tag
-}
-
-async function build(
-  tag: string,
-  { folder, from, file = 'Dockerfile' }: { folder: string; from: string; file?: string },
+export async function provideImages(
+  one: Case,
+  { origin, images, base }: { origin: Origin; images: Images; base: BaseImage },
 ): Promise<void> {
-  const options = ['--force-rm', '--network', 'host', '--build-arg', `BASE=${from}`, '--file', join(folder, file)]
-  const { ok } = await quiet(tag)`docker build ${options} --tag ${tag} ${folder}`
-  if (!ok) throw new Error(`${tag} could not be built`)
+  const own = imagesOf(one).server
+  if (images.server !== own) await pullIfMissing(images.server)
+  const file = dockerfileOf(one)
+  const args = { ...origin.args, BASE: await baseFor(origin, base), BOOKWORM: base.tag }
+  if (images.client !== own) await build(images.client, { file, args, stage: 'client' })
+  if ([images.server, images.client].includes(own)) await build(own, { file, args })
+}
+
+/** The first line that the case's `printVersion` prints in this image, up to the version number. */
+export async function versionIn(image: string, { printVersion: [program, ...words] }: Case): Promise<string> {
+  const [line = ''] = await docker('run', '--rm', '--network=none', `--entrypoint=${program}`, image, ...words)
+  const [version] = /^.*?\d\.\d\S*/.exec(line) ?? []
+  if (version === undefined) throw new Error(`${program} printed no version in ${image}`)
+  return version.replaceAll(/\s+/g, ' ')
+}
+
+/** A case that has the same image as another links to that one's Dockerfile. */
+function dockerfileOf({ folder }: Case): string {
+  return realpathSync(join(folder, 'Dockerfile'))
+}
+
+function hasClientStage(one: Case): boolean {
+  return /^FROM \S+ AS client$/m.test(readFileSync(dockerfileOf(one), 'utf8'))
+}
+
+async function pullIfMissing(image: string): Promise<void> {
+  if ((await idOf(image)) !== undefined) return
+  const { ok } = await quiet(image)`docker pull ${image}`
+  if (!ok) throw new Error(`the engine does not have ${image}, and could not pull it`)
 }

@@ -10,22 +10,28 @@ import type { Comparison } from './compare.ts'
 import { Deployment } from './deployment.ts'
 import { runFault } from './fault-run.ts'
 import { tryHealthCheck } from './health.ts'
-import { buildImagesOf } from './images.ts'
+import { imagesOf, provideImages, versionIn } from './images.ts'
 import type { Row } from './table.ts'
 
 /** An error becomes a row. After Ctrl-C it removes the cluster and ends. */
 export async function* runParts(
   one: Case,
   parts: string[],
-  { base, out }: { base: BaseImage; out: string },
+  { base, out, image }: { base: BaseImage; out: string; image: string | undefined },
 ): AsyncGenerator<Row> {
-  const { name } = one
-  await using deployment = new Deployment(one)
+  const { name, version } = one
+  const origin = one.versions[version]
+  const imageRow = { name, part: 'image', subject: image ?? version, haywire: '' }
+  if (origin === undefined) return yield { ...imageRow, result: 'skipped', expected: 'the case has only one version' }
+  const images = imagesOf(one, image)
+  await using deployment = new Deployment(one, images)
   for (const part of new Set(['image', ...parts])) {
     try {
       interrupted.throwIfAborted()
-      if (part === 'image') await buildImagesOf(one, base)
-      else
+      if (part === 'image') {
+        await provideImages(one, { origin, images, base })
+        yield { ...imageRow, result: 'passed', expected: await versionIn(images.server, one) }
+      } else
         for await (const found of runPart(one, part, deployment, join(out, name, part))) yield { name, part, ...found }
     } catch (error) {
       if (interrupted.aborted) return

@@ -6,7 +6,7 @@ import { plantedDefects, shownFolder } from '../../app/catalogue/defect.ts'
 import { twins } from '../../app/targets/twins.ts'
 import { parts } from '../../bench/parts.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
-import { caseNames } from '../presets/cases.ts'
+import { caseNames, readCase, versions } from '../presets/cases.ts'
 import { runTests } from '../run-tests.ts'
 import { say } from '../stages.ts'
 import { stagesOf, type TestStage } from '../test-plan.ts'
@@ -53,7 +53,14 @@ export const releaseStages: Stage[] = [
   {
     name: 'presets',
     title: "The [presets' contract](internals/preset-contract.md)",
-    items: caseNames().map(name => scriptItem(['presets', name], 20)),
+    items: caseNames().flatMap(name =>
+      versions
+        .filter(version => readCase(name).versions[version])
+        .map(version => ({
+          ...scriptItem(['presets', name], 20, ['--version', version]),
+          name: `presets.${name}.${version}`,
+        })),
+    ),
   },
   {
     name: 'plans',

@@ -1,3 +1,6 @@
+versions:
+  newest: { debian: testing }
+printVersion: [etcd, --version]
 runs:
   power-loss:
     scenario: any/primary-power-loss
@@ -7,11 +10,18 @@ runs:
   partition:
     scenario: any/primary-partitioned
     verdict: passed
-    mayFail: [no-automatic-failback, no-needless-failover, no-recovery-outage, cluster-converges]
     reason: >-
-      The majority elects a leader, the old one steps down, and nothing is lost. Pre-vote is off by default in 3.4, so
-      the member returns with a higher term and forces another election. Its length and its winner are random.
-    source: https://etcd.io/docs/v3.4/op-guide/failures/#network-partition
+      The majority elects a leader, the old one steps down, and nothing is lost. Pre-vote is on by default from 3.5, so
+      its return forces no election.
+    source:
+      - https://etcd.io/docs/v3.4/op-guide/failures/#network-partition
+      - '`etcd --help`, under --pre-vote'
+    oldest:
+      mayFail: [no-automatic-failback, no-needless-failover, no-recovery-outage, cluster-converges]
+      reason: >-
+        Pre-vote is off by default in 3.4, so the member returns with a higher term and forces another election. Its
+        length and its winner are random.
+      source: https://etcd.io/docs/v3.4/op-guide/failures/#network-partition
   tight-limit:
     scenario: any/primary-power-loss
     target: tight-limit.yaml

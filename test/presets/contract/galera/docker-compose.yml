@@ -1,6 +1,6 @@
 # The official image, set up as in https://mariadb.com/kb/en/getting-started-with-mariadb-galera-cluster/
 x-node: &node
-  image: haywire/contract-galera
+  image: '${CONTRACT_IMAGE:-haywire/contract-galera:newest}'
   environment: { MARIADB_ROOT_PASSWORD: example }
   volumes: ['./galera.cnf:/etc/mysql/conf.d/galera.cnf:ro']
 

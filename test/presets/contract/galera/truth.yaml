@@ -1,3 +1,6 @@
+versions:
+  newest: { debian: testing }
+printVersion: [mariadbd, --version]
 runs:
   power-loss:
     scenario: any/primary-power-loss

@@ -1,6 +1,6 @@
 # A master and a backup on default settings, as in https://keepalived.readthedocs.io/en/latest/case_study_failover.html
 x-node: &node
-  image: haywire/contract-keepalived
+  image: '${CONTRACT_IMAGE:-haywire/contract-keepalived:newest}'
   # After a power loss, keepalived would take its old PID file for a running instance.
   tmpfs: [/run]
   command: sh -c 'nginx && exec keepalived --dont-fork --log-console'

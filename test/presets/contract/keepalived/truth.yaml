@@ -1,3 +1,7 @@
+versions:
+  newest: { debian: testing }
+printVersion: [sh, -c, keepalived --version 2>&1]
+needsOwnImage: keepalived has no official image
 runs:
   power-loss:
     scenario: any/primary-power-loss

@@ -1,7 +1,7 @@
 # Two servers that replicate from each other, behind keepalived's virtual address:
 # https://mariadb.com/kb/en/setting-up-replication/ and https://mariadb.com/kb/en/replication-overview/#ring-replication
 x-node: &node
-  image: haywire/contract-mariadb
+  image: '${CONTRACT_IMAGE:-haywire/contract-mariadb:newest}'
   environment: { MARIADB_ROOT_PASSWORD: example }
   # After a power loss, keepalived would take its old PID file for a running instance.
   tmpfs: [/run]
@@ -18,7 +18,7 @@ services:
     hostname: mariadb-2
     command: mariadbd --log-bin --log-basename=mariadb --server-id=2 --gtid-domain-id=2
   setup:
-    image: haywire/contract-mariadb
+    image: '${CONTRACT_IMAGE:-haywire/contract-mariadb:newest}'
     depends_on: [mariadb-1, mariadb-2]
     environment: { MYSQL_PWD: example }
     entrypoint:

@@ -1,3 +1,7 @@
+versions:
+  newest: { debian: testing }
+printVersion: [mariadbd, --version]
+needsOwnImage: its nodes also run keepalived, which the official image lacks
 runs:
   power-loss:
     scenario: any/primary-power-loss

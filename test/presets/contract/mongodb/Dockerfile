@@ -1,13 +1,15 @@
-# A stand-in for https://github.com/docker-library/mongo: conda-forge's server, and MongoDB's own mongosh from npm.
+# The shape of https://github.com/docker-library/mongo/blob/master/8.3/Dockerfile: procps, but no curl and no node.
 ARG BASE
 FROM ${BASE}
-RUN ln -s /opt/conda/bin/mongod /opt/conda/bin/node /opt/conda/bin/mongosh /usr/bin/ \
- && groupadd --gid 999 --non-unique mongodb && useradd --uid 999 --non-unique --gid 999 --home-dir /data/db mongodb \
- && install -d -o mongodb -g mongodb /data/db /data/configdb \
- && head -c 96 /dev/urandom | base64 | install -m 400 -o mongodb /dev/stdin /etc/mongodb.key
+RUN groupadd --system --gid 999 mongodb && useradd --system --uid 999 --gid mongodb --home-dir /data/db mongodb \
+ && apt-get update && apt-get install -y --no-install-recommends gosu jq procps \
+ && install -d -o mongodb -g mongodb /data/db /data/configdb
+# The official mongosh is one program, with Node built in.
+RUN ln -s /opt/conda/bin/mongod /opt/conda/bin/mongosh /usr/bin/ \
+ && sed -i --follow-symlinks '1c #!/opt/conda/bin/node' /usr/bin/mongosh
 COPY docker-entrypoint.sh /usr/local/bin/
 VOLUME /data/db /data/configdb
-ENV HOME=/data/db MONGOSH_FORCE_DISABLE_TELEMETRY_FOR_TESTING=1
+ENV HOME=/data/db GLIBC_TUNABLES=glibc.pthread.rseq=0 MONGOSH_FORCE_DISABLE_TELEMETRY_FOR_TESTING=1
 ENTRYPOINT ["docker-entrypoint.sh"]
 EXPOSE 27017
 CMD ["mongod"]

@@ -1,3 +1,4 @@
 #!/bin/sh
-# Runs the command as the server's user, as the official image does.
-exec setpriv --reuid mongodb --regid mongodb --clear-groups "$@"
+# Runs MongoDB's programs as the server's user, as the official image does.
+case $1 in mongo*) exec gosu mongodb "$@" ;; esac
+exec "$@"

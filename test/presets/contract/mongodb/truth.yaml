@@ -1,5 +1,6 @@
-conda: [mongodb=8, nodejs=24]
-npm: [mongosh@2.12.0]
+versions:
+  newest: { conda: [mongodb=8.3, nodejs=24], npm: [mongosh@2.12.0] }
+printVersion: [env, GLIBC_TUNABLES=glibc.pthread.rseq=1, mongod, --version]
 runs:
   power-loss:
     scenario: any/primary-power-loss

@@ -1,4 +1,6 @@
-conda: [mysql-server=9, mysql-client=9]
+versions:
+  newest: { conda: [mysql-server=9.6, mysql-client=9.6] }
+printVersion: [mysqld, --version]
 runs:
   power-loss:
     scenario: any/primary-power-loss

@@ -1,3 +1,6 @@
+versions:
+  newest: { debian: testing }
+printVersion: [nats-server, --version]
 runs:
   power-loss:
     scenario: any/primary-power-loss

@@ -1,7 +1,7 @@
 # The active/passive pair of https://clusterlabs.org/projects/pacemaker/doc/2.1/Clusters_from_Scratch/html/
 # Fencing is off, because Compose offers no fence device, and by default Pacemaker then starts no resource.
 x-node: &node
-  image: haywire/contract-pacemaker
+  image: '${CONTRACT_IMAGE:-haywire/contract-pacemaker:newest}'
   init: true
   tmpfs: [/run]
   shm_size: 256m

@@ -1,3 +1,7 @@
+versions:
+  newest: { debian: testing }
+printVersion: [pacemakerd, --version]
+needsOwnImage: Pacemaker has no official image
 runs:
   power-loss:
     scenario: any/primary-power-loss

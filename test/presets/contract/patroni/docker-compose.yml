@@ -1,6 +1,6 @@
 # In the shape of https://github.com/patroni/patroni/blob/master/docker-compose.yml
 x-etcd: &etcd
-  image: haywire/contract-patroni
+  image: '${CONTRACT_IMAGE:-haywire/contract-patroni:newest}'
   environment:
     ETCD_LISTEN_PEER_URLS: http://0.0.0.0:2380
     ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
@@ -20,16 +20,20 @@ services:
   etcd1: { <<: *etcd, hostname: etcd1, command: 'etcd --name etcd1 --initial-advertise-peer-urls http://etcd1:2380' }
   etcd2: { <<: *etcd, hostname: etcd2, command: 'etcd --name etcd2 --initial-advertise-peer-urls http://etcd2:2380' }
   etcd3: { <<: *etcd, hostname: etcd3, command: 'etcd --name etcd3 --initial-advertise-peer-urls http://etcd3:2380' }
-  haproxy: { image: haywire/contract-patroni, command: haproxy, expose: [5000, 5001], environment: *variables }
+  haproxy:
+    image: '${CONTRACT_IMAGE:-haywire/contract-patroni:newest}'
+    command: haproxy
+    expose: [5000, 5001]
+    environment: { <<: *variables, ETCDCTL_ENDPOINTS: 'http://etcd1:2379,http://etcd2:2379,http://etcd3:2379' }
   patroni1:
-    image: haywire/contract-patroni
+    image: '${CONTRACT_IMAGE:-haywire/contract-patroni:newest}'
     hostname: patroni1
     environment: { <<: *variables, PATRONI_NAME: patroni1 }
   patroni2:
-    image: haywire/contract-patroni
+    image: '${CONTRACT_IMAGE:-haywire/contract-patroni:newest}'
     hostname: patroni2
     environment: { <<: *variables, PATRONI_NAME: patroni2 }
   patroni3:
-    image: haywire/contract-patroni
+    image: '${CONTRACT_IMAGE:-haywire/contract-patroni:newest}'
     hostname: patroni3
     environment: { <<: *variables, PATRONI_NAME: patroni3 }

@@ -6,4 +6,5 @@ case ${1-} in
   haproxy) exec haproxy -f /etc/haproxy/haproxy.cfg ;;
 esac
 export PATRONI_RESTAPI_CONNECT_ADDRESS="$address:8008" PATRONI_POSTGRESQL_CONNECT_ADDRESS="$address:5432"
-exec tini -- patroni postgres0.yml
+export DUMB_INIT_SETSID=0
+exec dumb-init python3 /patroni.py postgres0.yml

@@ -1,3 +1,6 @@
+versions:
+  newest: { debian: testing, args: { PG_MAJOR: '18' } }
+printVersion: [python3, /patroni.py, --version]
 runs:
   power-loss:
     scenario: any/primary-power-loss

@@ -1,7 +1,7 @@
 #!/bin/sh
 # An application that knows the primary.
 query() {
-  timeout 2 /usr/lib/postgresql/15/bin/psql -Atq "${URL:-postgresql://postgres:example@primary}" -c "$1"
+  timeout 2 /usr/lib/postgresql/*/bin/psql -Atq "${URL:-postgresql://postgres:example@primary}" -c "$1"
 }
 
 if [ "$1" = read ]; then

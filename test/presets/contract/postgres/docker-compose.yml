@@ -1,10 +1,11 @@
 # The official image with a standby, as in https://www.postgresql.org/docs/15/warm-standby.html#STREAMING-REPLICATION
 services:
   primary:
-    image: haywire/contract-postgres
+    image: '${CONTRACT_IMAGE:-haywire/contract-postgres:newest}'
     environment: { POSTGRES_PASSWORD: example }
+    volumes: ['./allow-replication.sh:/docker-entrypoint-initdb.d/allow-replication.sh:ro']
   standby:
-    image: haywire/contract-postgres
+    image: '${CONTRACT_IMAGE:-haywire/contract-postgres:newest}'
     user: postgres
     environment: { PGPASSWORD: example }
     command:
@@ -12,4 +13,5 @@ services:
       - -c
       - |
         until [ -s "$$PGDATA/PG_VERSION" ] || pg_basebackup -h primary -D "$$PGDATA" -R -c fast; do sleep 1; done
+        chmod 700 "$$PGDATA"
         exec postgres

@@ -1,11 +1,14 @@
 #!/bin/bash
-# Creates the database at the first start. With the official image, an init script would allow replication.
+# Creates the database at the first start, and runs the init scripts.
 set -e
 [ "$1" = postgres ] || exec "$@"
 [ "$(id -u)" != 0 ] || exec gosu postgres "$0" "$@"
 if [ ! -s "$PGDATA/PG_VERSION" ]; then
   initdb --pwfile=<(echo "$POSTGRES_PASSWORD")
   echo "listen_addresses = '*'" >> "$PGDATA/postgresql.conf"
-  echo 'host all,replication all all scram-sha-256' >> "$PGDATA/pg_hba.conf"
+  # This method uses SCRAM if the password is stored that way, which is the default from version 14.
+  echo 'host all all all md5' >> "$PGDATA/pg_hba.conf"
+  shopt -s nullglob
+  for script in /docker-entrypoint-initdb.d/*.sh; do bash "$script"; done
 fi
 exec "$@"

@@ -1,3 +1,7 @@
+versions:
+  newest:
+    { debian: testing, args: { PG_MAJOR: '18', PGDATA: /var/lib/postgresql/18/docker, DATA: /var/lib/postgresql } }
+printVersion: [postgres, --version]
 runs:
   power-loss:
     scenario: any/standby-power-loss

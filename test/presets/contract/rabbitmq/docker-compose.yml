@@ -1,6 +1,6 @@
 # Three nodes on default settings, as in https://www.rabbitmq.com/docs/cluster-formation#peer-discovery-classic-config
 x-node: &node
-  image: haywire/contract-rabbitmq
+  image: '${CONTRACT_IMAGE:-haywire/contract-rabbitmq:newest}'
   environment: { RABBITMQ_ERLANG_COOKIE: contract }
   volumes: ['./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf:ro']
 

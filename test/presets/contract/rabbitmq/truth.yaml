@@ -1,3 +1,6 @@
+versions:
+  newest: { debian: testing }
+printVersion: [rabbitmqctl, version]
 runs:
   power-loss:
     scenario: any/primary-power-loss
@@ -7,11 +10,18 @@ runs:
   partition:
     scenario: any/primary-partitioned
     verdict: passed
-    mayFail: [cluster-converges]
     reason: >-
-      The majority elects a leader, and the minority confirms nothing. If the partition outlasts net_ticktime, which
-      takes 45 to 75 s, Mnesia stays partitioned afterwards, because the default is to ignore partitions.
-    source: https://www.rabbitmq.com/docs/3.13/partitions
+      The majority elects a leader, and the minority confirms nothing. From 4.2 the metadata is in Khepri, which uses
+      Raft too, so the minority catches up after the heal.
+    source:
+      - https://www.rabbitmq.com/docs/metadata-store/failure-recovery
+      - https://www.rabbitmq.com/docs/metadata-store/how-to-enable-khepri
+    oldest:
+      mayFail: [cluster-converges]
+      reason: >-
+        If the partition outlasts net_ticktime, which takes 45 to 75 s, Mnesia stays partitioned afterwards, because the
+        default is to ignore partitions.
+      source: https://www.rabbitmq.com/docs/3.13/partitions
   tight-limit:
     scenario: any/primary-power-loss
     target: tight-limit.yaml

@@ -1,10 +1,10 @@
 # The tutorial of https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/, with a container for each
-# server. The official image is compiled with protected mode off.
+# server.
 x-server: &server
-  image: haywire/contract-redis-cluster
+  image: '${CONTRACT_IMAGE:-haywire/contract-redis-cluster:newest}'
   command: >
     redis-server --port 7000 --cluster-enabled yes --cluster-config-file nodes.conf --cluster-node-timeout 5000
-    --appendonly yes --protected-mode no
+    --appendonly yes
 services:
   redis-1: { <<: *server, networks: { default: { ipv4_address: 10.213.31.11 } } }
   redis-2: { <<: *server, networks: { default: { ipv4_address: 10.213.31.12 } } }
@@ -13,7 +13,7 @@ services:
   redis-5: { <<: *server, networks: { default: { ipv4_address: 10.213.31.15 } } }
   redis-6: { <<: *server, networks: { default: { ipv4_address: 10.213.31.16 } } }
   cluster-init:
-    image: haywire/contract-redis-cluster
+    image: '${CONTRACT_IMAGE:-haywire/contract-redis-cluster:newest}'
     depends_on: [redis-1, redis-2, redis-3, redis-4, redis-5, redis-6]
     restart: on-failure
     command: >

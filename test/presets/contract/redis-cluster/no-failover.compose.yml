@@ -1,7 +1,7 @@
 # The same with a password and the default port and timeout. redis-4 becomes the replica of the third shard, and must
 # not take over.
 x-server: &server
-  image: haywire/contract-redis-cluster
+  image: '${CONTRACT_IMAGE:-haywire/contract-redis-cluster:newest}'
   command: redis-server --cluster-enabled yes --appendonly yes --requirepass example --masterauth example
 services:
   redis-1: { <<: *server, networks: { default: { ipv4_address: 10.213.31.11 } } }
@@ -16,7 +16,7 @@ services:
   redis-5: { <<: *server, networks: { default: { ipv4_address: 10.213.31.15 } } }
   redis-6: { <<: *server, networks: { default: { ipv4_address: 10.213.31.16 } } }
   cluster-init:
-    image: haywire/contract-redis-cluster
+    image: '${CONTRACT_IMAGE:-haywire/contract-redis-cluster:newest}'
     depends_on: [redis-1, redis-2, redis-3, redis-4, redis-5, redis-6]
     restart: on-failure
     environment: { REDISCLI_AUTH: example }

@@ -1,3 +1,6 @@
+versions:
+  newest: { conda: [redis-server=8.8] }
+printVersion: [redis-server, --version]
 runs:
   power-loss:
     scenario: any/primary-power-loss

@@ -1,9 +1,10 @@
-# A stand-in for https://github.com/redis/docker-library-redis, from Debian's package. In both, all servers are one file.
+# The shape of https://github.com/redis/docker-library-redis/blob/master/7.4/debian/Dockerfile: no curl, no procps, and
+# only the server runs as redis.
 ARG BASE
 FROM ${BASE}
-RUN apt-get update && apt-get install -y --no-install-recommends redis-tools \
- && cp /usr/bin/redis-check-rdb /usr/local/bin/redis-server && ln -s redis-server /usr/local/bin/redis-sentinel \
- && install -d -o redis -g redis /data
+RUN groupadd --system --gid 999 redis && useradd --system --uid 999 --gid redis redis \
+ && ln -s /opt/conda/bin/redis-server /opt/conda/bin/redis-cli /usr/local/bin/ \
+ && ln -s redis-server /usr/local/bin/redis-sentinel && install -d -o redis -g redis /data
 COPY docker-entrypoint.sh /usr/local/bin/
 VOLUME /data
 WORKDIR /data

@@ -1,18 +1,18 @@
 # "Basic setup with three boxes" of https://valkey.io/topics/sentinel/, with a container for each process, a password,
 # and the min-replicas-to-write that it recommends.
 x-replica: &replica
-  image: haywire/contract-valkey
+  image: '${CONTRACT_IMAGE:-haywire/contract-valkey:newest}'
   command: >
     valkey-server --requirepass example --primaryauth example --min-replicas-to-write 1 --replicaof 10.213.22.11 6379
 services:
   valkey-primary:
-    image: haywire/contract-valkey
+    image: '${CONTRACT_IMAGE:-haywire/contract-valkey:newest}'
     command: valkey-server --requirepass example --primaryauth example --min-replicas-to-write 1
     networks: { default: { ipv4_address: 10.213.22.11 } }
   valkey-replica-1: { <<: *replica, networks: { default: { ipv4_address: 10.213.22.12 } } }
   valkey-replica-2: { <<: *replica, networks: { default: { ipv4_address: 10.213.22.13 } } }
   sentinel-1: &sentinel
-    image: haywire/contract-valkey
+    image: '${CONTRACT_IMAGE:-haywire/contract-valkey:newest}'
     depends_on: [valkey-primary, valkey-replica-1, valkey-replica-2]
     command:
       - sh

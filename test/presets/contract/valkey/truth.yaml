@@ -1,4 +1,6 @@
-conda: [valkey-server=9]
+versions:
+  newest: { debian: testing }
+printVersion: [valkey-server, --version]
 runs:
   power-loss:
     scenario: any/primary-power-loss
@@ -12,7 +14,8 @@ runs:
     scenario: any/primary-partitioned
     verdict: failed
     failing: [no-split-brain, demotion-before-takeover, no-data-loss]
-    reason: A replica is promoted after 5 s, but the old primary accepts writes for the default min-replicas-max-lag, 10 s.
+    reason: >-
+      A replica is promoted after 5 s, but the old primary accepts writes for the default min-replicas-max-lag, 10 s.
     source: https://valkey.io/topics/sentinel/#consistency-under-partitions
 health:
   service: valkey-replica-2
