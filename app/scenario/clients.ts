@@ -46,6 +46,7 @@ export class Clients {
   readonly #repeats: boolean
   /** absent unless a check judges registers */
   readonly #registerWriter: Writer | undefined
+  readonly #over = new AbortController()
   #registers: Registers | undefined
   /** The cluster has recovered: held sessions and failed writes must work now. */
   #recovered = false
@@ -57,7 +58,10 @@ export class Clients {
     timeoutMs: number,
   ) {
     const { path, clock } = parts.history
-    this.#parts = { ...parts, cues: new Cues(path, clock, abandonedSessionsWatch(parts.access, clock)) }
+    this.#parts = {
+      ...parts,
+      cues: new Cues(path, clock, abandonedSessionsWatch(parts.access, clock, this.#over.signal)),
+    }
     this.#workload =
       writer && asksFor(scenario, 'workload') && parts.target.workload
         ? new Workload({
@@ -142,6 +146,7 @@ export class Clients {
       await Promise.all([this.#each(load => load.stop(signal)), this.#registers?.stop()])
       if (this.#recovered) await recordHeld(this.#held, 'revisit', { history: this.#parts.history, signal })
     } finally {
+      this.#over.abort()
       this.#parts.cues.close()
       // Whatever cannot be released expires by itself.
       await Promise.allSettled(this.#held.map(async held => held.release?.()))

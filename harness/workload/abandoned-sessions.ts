@@ -1,4 +1,5 @@
 // Tells whether a node keeps more and more connections whose clients have gone, as a server does while it is blocked.
+import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../access.ts'
 import { lacksShell, userShellOn } from '../own-commands.ts'
 import { dataNodesOf } from '../target/target.ts'
@@ -11,23 +12,36 @@ const readMs = 5000
 const restMs = 1000
 /** Any server is slow to close a few. */
 const leastGrowth = 5
+/** A client that is blocked asks again only at its next timeout, and must not get an old answer then. */
+const readsOnMs = 12_000
 
-/** The function answers from earlier readings. The nodes are read only while it is being called. */
-export function abandonedSessionsWatch(access: Access, clock: RunClock): () => boolean {
-  const nodes = new Map<string, { dueAt: number; least: number; latest: number }>()
-  const read = async (name: string): Promise<void> => {
-    const node = nodes.get(name) ?? { dueAt: 0, least: Infinity, latest: 0 }
-    if (now(clock) < node.dueAt || lacksShell(access.target, name)) return
-    nodes.set(name, Object.assign(node, { dueAt: Infinity }))
-    const printed = await userShellOn(access, name)
-      .run(countAbandoned, { timeoutMs: readMs })
-      .catch(() => undefined)
-    const count = Number.parseInt(printed?.stdout ?? '')
-    if (!Number.isNaN(count)) Object.assign(node, { latest: count, least: Math.min(node.least, count) })
-    node.dueAt = now(clock) + restMs
+/** The function answers from earlier readings. Its first call takes the counts that later ones are compared with. */
+export function abandonedSessionsWatch(access: Access, clock: RunClock, signal: AbortSignal): () => boolean {
+  const nodes = dataNodesOf(access.target.nodes)
+    .filter(({ name }) => !lacksShell(access.target, name))
+    .map(({ name }) => ({ name, least: Infinity, growth: 0, isFollowed: false }))
+  let until: number | undefined
+  const follow = async (node: (typeof nodes)[number]): Promise<void> => {
+    node.isFollowed = true
+    do {
+      const count = await countOn(access, node.name, signal)
+      node.least = Math.min(node.least, count ?? Infinity)
+      node.growth = (count ?? 0) - node.least
+      await pause(restMs, undefined, { signal }).catch(() => undefined)
+    } while (!signal.aborted && now(clock) < (until ?? 0))
+    Object.assign(node, { growth: 0, isFollowed: false })
   }
   return () => {
-    for (const { name } of dataNodesOf(access.target.nodes)) void read(name)
-    return nodes.values().some(({ least, latest }) => latest - least >= leastGrowth)
+    until = until === undefined ? 0 : now(clock) + readsOnMs
+    for (const node of nodes) if (!node.isFollowed && !signal.aborted) void follow(node)
+    return nodes.some(({ growth }) => growth >= leastGrowth)
   }
+}
+
+async function countOn(access: Access, node: string, signal: AbortSignal): Promise<number | undefined> {
+  const printed = await userShellOn(access, node)
+    .run(countAbandoned, { timeoutMs: readMs, signal })
+    .catch(() => undefined)
+  const count = Number.parseInt(printed?.stdout ?? '')
+  return Number.isNaN(count) ? undefined : count
 }

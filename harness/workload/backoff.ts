@@ -5,7 +5,7 @@ import { now, type RunClock } from '../time/clock.ts'
 import type { Cues } from './cues.ts'
 
 export interface BackoffPlan {
-  /** the unanswered attempts that are made at the usual rate, if one of them was given up */
+  /** the unanswered attempts that are made at the usual rate, if one of them has timed out */
   free: number
   firstGapMs: number
   /** The gaps grow slowly up to this, and stay there until `steadyAttempts` were spaced out. Then they grow fast. */
@@ -36,31 +36,28 @@ const afterCueMs = 2000
 const mostEarly = 8
 /** A quicker error is an answer of the server. */
 const leastOwnTimeoutMs = 500
-/** A load balancer may send only some attempts to a blocked server, so one answer does not show that it is free. */
-const answersPerFree = 2
+/** Behind a load balancer, only a run of this many answers shows that no attempt reaches a blocked server. */
+const enoughAnswers = 32
 
-/** What has happened since the last long run of answers. */
-interface Trouble {
-  /** the attempts that may each have left a session behind */
-  givenUp: number
+/** The attempts since the last answer, or for as long as sessions have been piling up. */
+interface Silence {
+  /** undefined if an answer has come since the last attempt */
+  began: number | undefined
+  lastSent: number
+  sent: number
   /** those that waited for their whole gap, and those that a cue or a limit brought forward */
   spacedOut: number
   early: number
-  hasCued: boolean
+  hasTimedOut: boolean
 }
 
 export class Backoff {
   readonly #plan: BackoffPlan
   readonly #clock: RunClock
   readonly #cues: Cues | undefined
-  #trouble: Trouble | undefined
-  #open = 0
-  #lastSent = 0
-  #isHoldingBack = false
-  /** when the first attempt since the last answer was sent */
-  #began: number | undefined
-  /** the latest answers in a row, and when the first of them was asked for */
-  #answers = { count: 0, since: Infinity }
+  #silence: Silence | undefined
+  /** since the last attempt that was given up */
+  #answers = Infinity
 
   /** Without `cues`, nothing is held back. */
   constructor(plan: BackoffPlan, clock: RunClock, cues: Cues | undefined) {
@@ -72,61 +69,46 @@ export class Backoff {
   /** Undefined if the client has to skip this attempt. */
   take(): Turn | undefined {
     const t = now(this.#clock)
-    const wasHeldBack = this.#isHoldingBack
-    this.#isHoldingBack = !this.#isDue(t)
-    if (this.#isHoldingBack) return undefined
-    const heldBackMs = Math.round(t - this.#lastSent)
-    this.#began ??= t
-    this.#lastSent = t
-    this.#open += 1
-    return { ...(wasHeldBack && { heldBackMs }), ended: outcome => this.#ended(t, outcome) }
-  }
-
-  /** An answer allows the next attempt at once, so only the unanswered ones cost a gap. */
-  #isDue(t: number): boolean {
-    const [trouble, cues, began] = [this.#trouble, this.#cues, this.#began]
-    if (!trouble || !cues || began === undefined || trouble.givenUp + this.#open < this.#plan.free) return true
-    if (t - this.#lastSent >= this.#gapMs(trouble)) trouble.spacedOut += 1
-    else if (t >= this.#cuedAt(began, trouble, cues)) trouble.early += 1
-    else return false
-    return true
-  }
-
-  #ended(sent: number, outcome: Outcome): void {
-    this.#open -= 1
-    if (this.#mayHaveLeftSession(outcome, now(this.#clock) - sent)) {
-      this.#trouble ??= { givenUp: 0, spacedOut: 0, early: 0, hasCued: false }
-      this.#trouble.givenUp += 1
-      if (sent >= this.#answers.since) this.#answers = { count: 0, since: Infinity }
-      return
+    this.#silence ??= { began: undefined, lastSent: t, sent: 0, spacedOut: 0, early: 0, hasTimedOut: false }
+    const silence = this.#silence
+    const { began } = silence
+    const isSpaced = (silence.hasTimedOut && silence.sent >= this.#plan.free) || this.#isPilingUp()
+    const cues = isSpaced && began !== undefined ? this.#cues : undefined
+    const heldBackMs = Math.round(t - silence.lastSent)
+    if (cues) {
+      if (heldBackMs >= this.#gapMs(silence)) silence.spacedOut += 1
+      else if (t >= this.#cuedAt(silence, cues)) silence.early += 1
+      else return undefined
     }
-    this.#began = undefined
-    this.#answers = { count: this.#answers.count + 1, since: Math.min(sent, this.#answers.since) }
-    const trouble = this.#trouble
-    if (!trouble) return
-    const isOver = this.#answers.count >= answersPerFree * this.#plan.free
-    if (trouble.spacedOut + trouble.early > 0 && (isOver || !trouble.hasCued)) {
-      trouble.hasCued = true
-      this.#cues?.give()
-    }
-    if (isOver) this.#trouble = undefined
+    Object.assign(silence, { began: began ?? t, lastSent: t, sent: silence.sent + 1 })
+    return { ...(cues && { heldBackMs }), ended: outcome => this.#ended(silence, outcome, now(this.#clock) - t) }
   }
 
-  /** A client's own timeout looks like any other error, so the nodes have to show that it leaves sessions behind. */
-  #mayHaveLeftSession({ phase, error }: Outcome, tookMs: number): boolean {
-    if (error?.startsWith('timeout')) return true
-    return phase === 'info' && tookMs >= leastOwnTimeoutMs && this.#cues?.areSessionsPilingUp() === true
+  #ended(silence: Silence, { phase, error }: Outcome, tookMs: number): void {
+    const hasTimedOut = error?.startsWith('timeout') === true
+    // A client's own timeout looks like any other error, so the nodes have to show that it leaves sessions behind.
+    const mayHaveGivenUp = hasTimedOut || (phase === 'info' && tookMs >= leastOwnTimeoutMs)
+    this.#answers = mayHaveGivenUp ? 0 : this.#answers + 1
+    const isPilingUp = this.#isPilingUp()
+    if (hasTimedOut) silence.hasTimedOut = true
+    else if (!isPilingUp) {
+      if (this.#silence?.spacedOut || this.#silence?.early) this.#cues?.give()
+      this.#silence = undefined
+    } else if (this.#silence && !mayHaveGivenUp) this.#silence.began = undefined
   }
 
-  #gapMs({ spacedOut }: Trouble): number {
+  #isPilingUp(): boolean {
+    return this.#answers < enoughAnswers && this.#cues?.areSessionsPilingUp() === true
+  }
+
+  #gapMs({ spacedOut }: Silence): number {
     const { firstGapMs, steadyGapMs, steadyAttempts } = this.#plan
     const steadyMs = Math.min(steadyGapMs, firstGapMs * growth.slow ** spacedOut)
     return steadyMs * growth.fast ** Math.max(0, spacedOut - steadyAttempts)
   }
 
   /** When a cue or a limit calls for the next attempt. After a cue, the gaps grow again from a short one. */
-  #cuedAt(began: number, { early }: Trouble, cues: Cues): number {
-    const lastSent = this.#lastSent
+  #cuedAt({ began = Infinity, lastSent, early }: Silence, cues: Cues): number {
     const { firstGapMs, limits } = this.#plan
     const { lastAt, stepAt, limits: values } = cues.read()
     const cueAt = early < mostEarly ? Math.max(lastAt, stepAt) : lastAt

@@ -27,8 +27,10 @@ interface Outage {
   limits?: LimitValues
   /** a load balancer sends only every so many writes to that server */
   every?: number
-  /** the client gives up by itself, and the nodes show whether that leaves a session */
-  ownTimeout?: { ms: number; leavesSession: boolean }
+  /** the client gives up by itself after this time */
+  ownTimeoutMs?: number
+  /** the nodes show that sessions pile up */
+  isSeen?: boolean
 }
 
 const beganMs = 5000
@@ -40,7 +42,8 @@ async function runThrough({
   healAfterMs = 20_000,
   limits = { writeStallMs: 3_600_000 },
   every = 1,
-  ownTimeout,
+  ownTimeoutMs,
+  isSeen = false,
 }: Outage): Promise<{
   view: ScenarioView
   sent: Record<'writes' | 'kept' | 'registers', number>
@@ -48,7 +51,7 @@ async function runThrough({
   simulateTime()
   const folder = mkdtempSync(join(tmpdir(), 'haywire-backoff-'))
   const history = new HistoryWriter(join(folder, 'history.jsonl'), startClock())
-  const cues = new Cues(history.path, history.clock, () => ownTimeout?.leavesSession === true)
+  const cues = new Cues(history.path, history.clock, () => isSeen)
   onTestFinished(() => {
     cues.close()
     rmSync(folder, { recursive: true })
@@ -60,7 +63,7 @@ async function runThrough({
     if (leftMs <= 0 || leftMs > ms) return pause(10, { phase: 'ok' })
     if ((balanced[client] += 1) % every !== 0) return pause(10, { phase: 'ok' })
     sent[client] += 1
-    if (ownTimeout) return pause(ownTimeout.ms, { phase: 'info', error: 'exit code 1' })
+    if (ownTimeoutMs) return pause(ownTimeoutMs, { phase: 'info', error: 'exit code 1' })
     if (server === 'refuses') return pause(10, { phase: 'fail', error: 'read-only' })
     if (server === 'waits' && leftMs < timeoutMs) return pause(leftMs, { phase: 'ok' })
     return pause(timeoutMs, { phase: 'info', error: 'timeout' })
@@ -114,13 +117,19 @@ test('ten minutes without an answer leave far fewer than 100 sessions, and the h
 })
 
 test.for([2, 5, 16])('that holds if only one write in %i reaches the blocked server', async every => {
-  const { sent } = await runThrough({ ms: 100_000 * Math.sqrt(every), server: 'lost', every })
+  const { sent } = await runThrough({ ms: 100_000 * Math.sqrt(every), server: 'lost', every, isSeen: true })
   expect(sent.writes).toBeLessThan(45)
 })
 
+test('a lost node that gets every third write slows nothing, and so causes no stall', async () => {
+  const { view, sent } = await runThrough({ ms: 60_000, server: 'lost', every: 3, limits: { writeStallMs: 5000 } })
+  expect(sent.writes).toBe(40)
+  expect(writeStallWithinLimit({ statement: '', writes: records }).judge(view)).toMatchObject({ verdict: 'pass' })
+})
+
 test("a client's own timeout spaces the writes out only if the nodes keep its sessions", async () => {
-  const sentIf = async (leavesSession: boolean): Promise<number> =>
-    (await runThrough({ ms: 60_000, server: 'lost', ownTimeout: { ms: 2000, leavesSession } })).sent.writes
+  const sentIf = async (isSeen: boolean): Promise<number> =>
+    (await runThrough({ ms: 60_000, server: 'lost', ownTimeoutMs: 2000, isSeen })).sent.writes
   expect(await sentIf(true)).toBeLessThan(35)
   expect(await sentIf(false)).toBe(120)
 })
