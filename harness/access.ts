@@ -147,7 +147,7 @@ export interface NetworkCards {
 /** What the reboot of a container needs besides `Power.on`. */
 export interface Restarter {
   /** Stops it gracefully, and resolves when it has exited. Tells `stopped` how that ended. */
-  stop(stopped?: (ending: StopEnding) => void): Promise<void>
+  stop(stopped?: (ending: StopEnding) => void, hurry?: AbortSignal): Promise<void>
   /** The time of its last start, as the engine prints it. */
   startedAt(): Promise<string>
 }
@@ -173,8 +173,8 @@ export interface Container {
   mainProcess(): Promise<ProcessIdentity | undefined>
   /** Signals its PID 1. The restart policy stays in force. */
   signalMain(signal: 'KILL' | 'STOP'): Promise<void>
-  /** Stops it as `docker stop` does, but with more time. Tells `stopped` how that ended. */
-  stop(stopped?: (ending: StopEnding) => void): Promise<void>
+  /** Stops it as `docker stop` does, but with more time until `hurry` aborts. Tells `stopped` how that ended. */
+  stop(stopped?: (ending: StopEnding) => void, hurry?: AbortSignal): Promise<void>
   cpuLimit(): Promise<CpuLimit>
   limitCpu(limit: CpuLimit): Promise<void>
   /** Counts a process of its sidecar against its own memory limit. */

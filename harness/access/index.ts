@@ -199,7 +199,7 @@ function hangingUp(power: Power, hangUp: () => void): Power {
     ...(requireReturn === undefined ? {} : { requireReturn }),
     ...(partlyOff === undefined ? {} : { partlyOff }),
     ...(finishReboot === undefined ? {} : { finishReboot }),
-    ...(restarter && { restarter: { ...restarter, stop: stopped => restarter.stop(stopped).finally(hangUp) } }),
+    ...(restarter && { restarter: { ...restarter, stop: (...given) => restarter.stop(...given).finally(hangUp) } }),
     ...(freezer === undefined ? {} : { freezer }),
     ...(disks === undefined ? {} : { disks }),
     ...(cards === undefined

@@ -1,4 +1,5 @@
 // Stops a container with enough time for a clean shutdown, and tells whether it ended in a kill.
+import { addAbortListener } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { constants } from 'node:os'
 import type Docker from 'dockerode'
@@ -11,17 +12,26 @@ const shutdownS = 120
 const usualS = 10
 const alreadyStopped = 304
 /** 128 + SIGKILL */
-const killedExitCode = 137
+export const killedExitCode = 137
 
-/** Undefined if it was not running. */
-export async function stopGracefully(container: Docker.Container): Promise<StopEnding | undefined> {
+/** Undefined if it was not running. Once `hurry` aborts, the container gets no more time than `docker stop` gives. */
+export async function stopGracefully(
+  container: Docker.Container,
+  hurry = new AbortController().signal,
+): Promise<StopEnding | undefined> {
   const { Id, State, Config } = await container.inspect()
   const { StopTimeout: ownS, StopSignal: signal } = Config as { StopTimeout?: number; StopSignal?: string }
   const main = mainProcess(State.Pid, Id)
   const isIgnored = main !== undefined && ignoresSignal(main, signal || 'SIGTERM')
-  const timeoutS = ownS ?? (isIgnored ? usualS : shutdownS)
+  const timeoutS = ownS ?? (isIgnored || hurry.aborted ? usualS : shutdownS)
   const startedMs = performance.now()
+  let hurrying: Promise<unknown> | undefined
+  using _ = addAbortListener(hurry, () => {
+    const t = Math.max(0, Math.ceil(usualS - (performance.now() - startedMs) / 1000))
+    if (ownS === undefined && timeoutS > usualS) hurrying = container.stop({ t }).catch(() => undefined)
+  })
   await container.stop({ t: timeoutS }).catch(ignoring(alreadyStopped))
+  await hurrying
   const waitedMs = Math.round(performance.now() - startedMs)
   if (!State.Running) return undefined
   const isKilled = (await container.inspect()).State.ExitCode === killedExitCode

@@ -70,6 +70,6 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
     on,
     freezer,
     disks: containerDisks(node),
-    restarter: { ...dockerRestarter(node.socket, node.id), stop: stopped => containerControl(node).stop(stopped) },
+    restarter: { ...dockerRestarter(node.socket, node.id), stop: (...given) => containerControl(node).stop(...given) },
   }
 }

@@ -82,7 +82,8 @@ export const presenterPause: Tolerance = {
 
 export const slowStop: Tolerance = {
   name: 'slow-stop',
-  allows: 'the part of an outage in which a container without `stop_grace_period` had been stopping for over 10 s',
+  allows:
+    'the time beyond 10 s that a container without `stop_grace_period` takes to stop, if an outage spans all of it',
   reason: '`docker stop` would have killed it by then. Haywire waits longer, so that a clean shutdown is tested.',
 }
 

@@ -3,10 +3,9 @@ import type { ScenarioView } from '../../check.ts'
 import { faultsOf } from '../analysis/faults.ts'
 import { mergeWindows, type TimeWindow } from '../analysis/windows.ts'
 
-/** How much of an outage fell into such a time. */
+/** How much of an outage fell into such a time. One that began later or ended sooner has another cause. */
 export function extraStopMs(view: ScenarioView, outage: TimeWindow): number {
-  return mergeWindows(faultsOf(view).flatMap(({ extraTime }) => extraTime ?? [])).reduce(
-    (sum, { from, to }) => sum + Math.max(0, Math.min(to, outage.to) - Math.max(from, outage.from)),
-    0,
-  )
+  const times = faultsOf(view).flatMap(({ extraTime }) => extraTime ?? [])
+  const covered = times.filter(({ from, to }) => outage.from <= from && to <= outage.to)
+  return mergeWindows(covered).reduce((sum, { from, to }) => sum + to - from, 0)
 }

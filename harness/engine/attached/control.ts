@@ -24,8 +24,8 @@ export function containerControl(node: ContainerAccess): Container {
       await inHelper(node, script, { PidMode: 'host', CapAdd: ['KILL'] })
     },
 
-    async stop(stopped) {
-      const ending = await stopGracefully(container)
+    async stop(stopped, hurry) {
+      const ending = await stopGracefully(container, hurry)
       if (ending) stopped?.(ending)
       await holdAddresses(node)
       // An operating system that shuts down writes everything back.

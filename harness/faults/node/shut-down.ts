@@ -50,7 +50,7 @@ export const shutDownKind: FaultKind<PowerOff> = {
 
   async inject(_parameters, node, { access, signal, stopped }) {
     const container = access.container?.(node)
-    if (container) return container.stop(stopped)
+    if (container) return container.stop(stopped, signal)
     // The connection may be closed before the command has ended.
     const ended = await access
       .root(node)
@@ -79,6 +79,13 @@ export const shutDownKind: FaultKind<PowerOff> = {
     )
     // Only a person can see that the shutdown has finished.
     if (isManual) await power.off(signal)
+  },
+
+  async heal(parameters, node, context) {
+    const { access, unproven, mayBeLate } = context
+    // The engine goes on with a stop whose client has died, and would end it after this heal.
+    if (unproven === 'interrupted' && !mayBeLate) await access.container?.(node)?.stop(undefined, AbortSignal.abort())
+    await powerOffKind.heal(parameters, node, context)
   },
 
   plan: (_parameters, node, target) => ({

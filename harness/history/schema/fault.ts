@@ -22,7 +22,7 @@ const stopEnding = z.strictObject({
   killed: z
     .enum(['timeout', 'signal-ignored', 'early'])
     .optional()
-    .describe('It ended in a kill: at its timeout, there because PID 1 ignores the stop signal, or before it.'),
+    .describe('Why it ended in a kill. `signal-ignored`: PID 1 ignores the stop signal. `early`: before its timeout.'),
   extraMs: z.number().optional().describe("The last part of waitedMs, which the engine's default would not allow."),
 })
 /** How a stop ended that was meant to be graceful. */

@@ -39,3 +39,19 @@ test.for<[name: string, caught: string, blocked: string, wchan: string, signal: 
   const status = `Name:\t${name}\nSigBlk:\t${blocked}\nSigCgt:\t${caught}\n`
   expect(ignoresSignal({ status, wchan }, signal)).toBe(isIgnored)
 })
+
+test('an interrupt takes the extra time back', async () => {
+  const timeouts: number[] = []
+  const { promise: exited, resolve: exit } = Promise.withResolvers<void>()
+  const container = {
+    inspect: async () => ({ Id: 'id', State: { Running: true, Pid: 0, ExitCode: 0 }, Config: {} }),
+    stop: async ({ t }: { t: number }) => (timeouts.push(t) > 1 ? exit() : exited),
+  } as unknown as Docker.Container
+  const interrupt = new AbortController()
+  const stopping = stopGracefully(container, interrupt.signal)
+  await expect.poll(() => timeouts).toEqual([120])
+  interrupt.abort()
+  await stopping
+  await stopGracefully(container, interrupt.signal)
+  expect(timeouts.map(t => t <= 10)).toEqual([false, true, true])
+})

@@ -12,14 +12,14 @@ export const byEngine: RebootMethod = {
     return restarterOf(node, access).startedAt()
   },
   async request(_before, node, { access, signal, stopped }) {
-    await restarterOf(node, access).stop(stopped)
+    await restarterOf(node, access).stop(stopped, signal)
     await access.power(node).on(signal)
   },
   async finish(before, node, context) {
     const { access, signal, unproven, mayBeLate } = context
     if ((await restarterOf(node, access).startedAt()) !== before.boot) return
     // The engine goes on with a stop whose client has died.
-    if (unproven === 'interrupted' && !mayBeLate) await restarterOf(node, access).stop()
+    if (unproven === 'interrupted' && !mayBeLate) await restarterOf(node, access).stop(undefined, AbortSignal.abort())
     await access.power(node).on(signal)
   },
   async stateOf({ boot }, node, context) {

@@ -28,6 +28,8 @@ function viewWith(stop: StopEnding, from: number, to: number) {
 test.for<[string, StopEnding, number, number, string]>([
   ['within the limit without the extra time', extended, 10, 53, 'pass slow-stop'],
   ['just beyond it', extended, 10, 57, 'fail slow-stop'],
+  ['that ends before the kill', extended, 10, 48, 'fail'],
+  ['that begins in the extra time', extended, 22, 53, 'fail'],
   ['after the kill, within the limit', extended, 51, 64, 'pass'],
   ['after the kill, just beyond it', extended, 51, 68, 'fail'],
   ["during a timeout that is the user's own", killed, 10, 53, 'fail'],
