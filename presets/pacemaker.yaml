@@ -94,13 +94,14 @@ checks:
       # shellcheck disable=SC2016 # awk expands it
       read_attribute='function get(name) { return match($0, " " name "=\"[^\"]*") ? \
         substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : "" }'
-      failures=$(printf '%s\n' "$status" | awk -v node="$node" "$read_attribute"'
+      all_failures=$(printf '%s\n' "$status" | awk "$read_attribute"'
         function score(text) { return text ~ /INFINITY/ ? 1000000 : text + 0 }
-        /<node name=/ { is_own = get("name") == node }
-        is_own && /<resource_history / {
+        /<node name=/ { node = get("name") }
+        /<resource_history / {
           threshold = score(get("migration-threshold"))
-          if (threshold > 0 && score(get("fail-count")) >= threshold) print get("id"), get("last-failure")
+          if (threshold > 0 && score(get("fail-count")) >= threshold) print node, get("id"), get("last-failure")
         }')
+      failures=$(printf '%s\n' "$all_failures" | awk -v node="$node" '$1 == node { sub(/^[^ ]+ /, ""); print }')
       [ -n "$failures" ] || exit 0
 
       # The parts of $RESOURCE and of all that must run with it, unless they are disabled or may fail.
@@ -114,6 +115,16 @@ checks:
         }')
       parts=$(for id in $together; do (RESOURCE=$id; read_status; printf '%s\n' "$resource") 2>/dev/null || :; done |
         awk '/<resource / && !/ (failure_ignored="true"|target_role="[Ss]topped")/')
+
+      # An earlier scenario may have left the count, and a failover still works if two other nodes can run the resource.
+      excluded=$(printf '%s\n' "$all_failures" | while read -r other id _; do
+        if contains "$parts" " id=\"${id%:*}(:[0-9]+)?\""; then printf ' %s ' "$other"; fi
+      done)
+      usable=$(printf '%s\n' "$status" | awk -v excluded="$excluded" "$read_attribute"'
+        /<node name=.* online="true"/ && !/ standby="true"/ && !index(excluded, " " get("name") " ") { is[get("name")] }
+        /<ban .* weight="-(1000000|INFINITY)"/ { delete is[get("node")] }
+        END { for (name in is) count++; print count + 0 }')
+      [ "$usable" -lt 2 ] || exit 0
 
       # Prints the seconds of `90`, `2min` or `PT1H30M`, or nothing for another form.
       in_seconds() {

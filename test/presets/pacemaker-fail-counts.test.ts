@@ -94,12 +94,17 @@ test.for<[string, Failure, string | number]>([
 })
 
 test.for([
-  ['false', refusal('db')],
-  ['true', 0],
-])('a count of INFINITY with failure_ignored=%s', ([isIgnored, expected]) => {
+  ['false', '', refusal('db')],
+  ['true', '', 0],
+  ['false', '<node name="c" online="true"/>', 0],
+  ['false', '<node name="c" online="true" standby="true"/>', refusal('db')],
+  ['false', '<node name="c" online="true"/>\n<ban id="x" resource="db" node="c" weight="-1000000"/>', refusal('db')],
+])('a count of INFINITY with failure_ignored=%s, beside %j', ([isIgnored, more, expected]) => {
   const mocks = `crm_node() { echo b; }
     crm_resource() { :; }
-    crm_mon() { echo '<node name="b" online="true"/>
+    crm_mon() { echo '<node name="a" online="true"/>
+      <node name="b" online="true"/>
+      ${more}
       <group id="service" managed="true">
         <resource id="db" failure_ignored="${isIgnored}"/>
       </group>
