@@ -5,7 +5,7 @@ endpoints:
   sql: tcp://NODE:5432
   # Standbys and proxies accept connections while there is no primary, so only a query shows the whole outage.
   query:
-    command: eval "$SQL_FUNCTIONS"; query | on_noted_primary && stay_running "$HAYWIRE_DONE" query
+    command: eval "$SQL_FUNCTIONS"; eval "$SQL_REQUESTS"; query | on_noted_primary && stay_running "$HAYWIRE_DONE" query
     expect: served
 onNodes:
   env:
@@ -91,27 +91,6 @@ onNodes:
         [ "$answer" = "$primary" ] || printf '%s\n' "${answer#"$primary"?}"
       }
 
-      query() { echo "select 'served';"; }
-
-      insertion() { printf '%s\n' "insert into haywire (name, content) values ('$name', \$text\$$content\$text\$);"; }
-
-      # stay_running MARK FUNCTION [OPTION...] gives all further requests to one psql, which exits at an error.
-      stay_running() {
-        [ -n "$1" ] || return 0
-        mark=$1 statement=$2 servers_url=$(primary_url 2000)
-        shift 2
-        echo "$mark"
-        read -r name content || return 0
-        { { print_requests <&3 & } | sql "$@" -v url="$servers_url" -d "$servers_url"; } 3<&0
-      }
-
-      # Each has a new connection, because a server that serves only its open sessions is down for most clients.
-      print_requests() {
-        while "$statement" && printf '%s\n' '\echo HAYWIRE_MEMO=:HOST' "\\echo $mark" && read -r name content; do
-          printf '%s\n' '\connect :url'
-        done
-      }
-
       # A subscriber lacks the test tables, so their first row would stop its replication. $1 is on_node or on_primary.
       require_no_publication() {
         publications=$("$1" <<'END'
@@ -174,7 +153,30 @@ checks:
 # The client connects through a proxy or VIP if the target has such a TCP endpoint, and otherwise finds the primary.
 clientCommands:
   inImage: true
-  env: { SQL_LOGIN: *login, SQL_FUNCTIONS: *sql }
+  env:
+    SQL_LOGIN: *login
+    SQL_FUNCTIONS: *sql
+    SQL_REQUESTS: |
+      query() { echo "select 'served';"; }
+
+      insertion() { printf '%s\n' "insert into haywire (name, content) values ('$name', \$text\$$content\$text\$);"; }
+
+      # stay_running MARK FUNCTION [OPTION...] gives all further requests to one psql, which exits at an error.
+      stay_running() {
+        [ -n "$1" ] || return 0
+        mark=$1 statement=$2 servers_url=$(primary_url 2000)
+        shift 2
+        echo "$mark"
+        read -r name content || return 0
+        { { print_requests <&3 & } | sql "$@" -v url="$servers_url" -d "$servers_url"; } 3<&0
+      }
+
+      # Each request reconnects, because a server that serves only its open sessions is down for most clients.
+      print_requests() {
+        while "$statement" && printf '%s\n' '\echo HAYWIRE_MEMO=:HOST' "\\echo $mark" && read -r name content; do
+          printf '%s\n' '\connect :url'
+        done
+      }
   # The client may use another database than the nodes. A key on the name or number would hide duplicates. It is added
   # separately, because earlier versions made the table without one.
   setup: |
@@ -189,12 +191,12 @@ clientCommands:
       \endif
     END
   write: |
-    eval "$SQL_FUNCTIONS"
+    eval "$SQL_FUNCTIONS"; eval "$SQL_REQUESTS"
     name=$HAYWIRE_NAME content=$HAYWIRE_CONTENT
     insertion | on_noted_primary -v VERBOSITY=verbose && stay_running "$HAYWIRE_DONE" insertion -v VERBOSITY=verbose
   # psql exits at an error, so it prints a name only after the commit.
   writeEach: |
-    eval "$SQL_FUNCTIONS"
+    eval "$SQL_FUNCTIONS"; eval "$SQL_REQUESTS"
     url=$(primary_url 0) || exit
     while read -r name content; do
       insertion

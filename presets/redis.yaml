@@ -5,7 +5,7 @@ endpoints:
   redis: tcp://NODE:6379
   # Replicas accept connections while there is no master, so only this shows the outage.
   master:
-    command: eval "$REDIS_FUNCTIONS"; probe_master && stay_running "$HAYWIRE_DONE" probe_again
+    command: eval "$REDIS_FUNCTIONS"; eval "$REDIS_REQUESTS"; probe_master && stay_running "$HAYWIRE_DONE" probe_again
     expect: served
 onNodes:
   env:
@@ -292,10 +292,13 @@ onNodes:
 
       # commands_to_store KEY VALUE [OPTIONS]. By default they wait for no replica, like a stock client.
       commands_to_store() {
-        value='' rest=$2
-        while plain=${rest%%[\\\"]*} && [ "$plain" != "$rest" ]; do
+        value='' rest=$2 newline='
+      '
+        while plain=${rest%%[\\\""$newline"]*} && [ "$plain" != "$rest" ]; do
           rest=${rest#"$plain"}
-          value=$value$plain\\${rest%"${rest#?}"} rest=${rest#?}
+          special=${rest%"${rest#?}"} rest=${rest#?}
+          [ "$special" != "$newline" ] || special=n
+          value=$value$plain\\$special
         done
         printf 'set %s "%s" %s\nwait %s 1000\n' "$1" "$value$rest" "$3" "${REDIS_WAIT_REPLICAS:-0}"
       }
@@ -309,96 +312,6 @@ onNodes:
         set -- $(commands_to_store "$@" | on_master)
         echo "$*"
         is_acknowledged "$@"
-      }
-
-      # A server that needs no password rejects the login, and serves the client anyway.
-      read_reply() {
-        while read -r reply; do
-          case $reply in '' | *'AUTH failed'*) ;; *) return 0 ;; esac
-        done
-        return 1
-      }
-
-      # Reads the replies to commands_to_store.
-      read_acknowledgement() {
-        copies=''
-        read_reply && [ "$reply" = OK ] && read -r copies && is_acknowledged OK "$copies"
-      }
-
-      # stay_running MARK FUNCTION serves all further requests.
-      stay_running() {
-        [ -n "$1" ] || return 0
-        while echo "$1" && read -r HAYWIRE_NAME HAYWIRE_CONTENT; do
-          "$2" || return
-        done
-      }
-
-      # The client of the master gets descriptors 4 and 5, and that of the Sentinel 6 and 7.
-      start_clients() {
-        pipes=$(mktemp -d 2>/dev/null) && mkfifo "$pipes/4" "$pipes/5" "$pipes/6" "$pipes/7" || return
-        exec_cli '' "$master" "$master_port" <"$pipes/4" >"$pipes/5" 2>&1 &
-        clients=$!
-        password=${REDIS_SENTINEL_PASSWORD:-$password} \
-          exec_cli '' "$sentinel" "$sentinel_port" <"$pipes/6" >"$pipes/7" 2>/dev/null &
-        clients="$clients $!" carriage_return=$(printf '\r')
-        exec 4>"$pipes/4" 5<"$pipes/5" 6>"$pipes/6" 7<"$pipes/7"
-        rm -r "$pipes"
-      }
-
-      stop_clients() {
-        for client in $clients; do kill -KILL "$client" 2>/dev/null; done
-        clients=''
-      }
-
-      # Like a new client, it asks the Sentinel and logs in for each request. It fails if that Sentinel cannot say.
-      reconnect() {
-        [ -n "$clients" ] || { find_master && start_clients; } || return
-        host=${sentinel#\[}
-        printf '%s\n' "connect ${host%]} $sentinel_port" \
-          "sentinel get-master-addr-by-name $name" "sentinel ckquorum $name" >&6
-        # shellcheck disable=SC2046 # HOST PORT OK
-        set -- $(timeout 0.5 head -n 3 <&7)
-        [ "$3" = OK ] && echo "connect $1 $2" >&4 && return
-        stop_clients
-        last_name=''
-        return 1
-      }
-
-      store_again() {
-        if reconnect; then
-          commands_to_store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT" >&4
-          read_acknowledgement <&5 || fail "$reply $copies"
-        else
-          store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT"
-        fi
-      }
-
-      # An error has two lines too.
-      ask_for_setting() {
-        echo "$*" >&4
-        read_reply <&5 && read -r value <&5 && [ "$reply" = "$3" ] && echo "$value"
-      }
-
-      # Only the lines of INFO end in a carriage return.
-      still_serves() {
-        printf 'info replication\ndbsize\n' >&4
-        replication=''
-        while read_reply <&5 && [ "$reply" != "${reply%"$carriage_return"}" ]; do
-          replication=$replication$reply
-        done
-        case $reply in '' | *[!0-9]*) return 1 ;; esac
-        accepts_writes ask_for_setting
-      }
-
-      # Any doubt is left to the full probe.
-      probe_again() {
-        if reconnect && still_serves; then
-          require_proxy_to_master
-          echo served
-        else
-          stop_clients
-          probe_master
-        fi
       }
 
       # These take on_node, on_master or on_same_master.
@@ -454,11 +367,105 @@ onWitnesses:
 voters: witnesses
 clientCommands:
   inImage: true
-  env: { REDIS_PRODUCT: *product, REDIS_FUNCTIONS: *functions }
-  write: eval "$REDIS_FUNCTIONS"; store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT" && stay_running "$HAYWIRE_DONE" store_again
+  env:
+    REDIS_PRODUCT: *product
+    REDIS_FUNCTIONS: *functions
+    REDIS_REQUESTS: |
+      # A server that needs no password rejects the login, and serves the client anyway.
+      read_reply() {
+        while read -r reply; do
+          case $reply in '' | *'AUTH failed'*) ;; *) return 0 ;; esac
+        done
+        return 1
+      }
+
+      # Reads the replies to commands_to_store.
+      read_acknowledgement() {
+        copies=''
+        read_reply && [ "$reply" = OK ] && read -r copies && is_acknowledged OK "$copies"
+      }
+
+      # stay_running MARK FUNCTION serves all further requests, unless the target has its own REDIS_FUNCTIONS.
+      stay_running() {
+        [ -n "$1" ] && command -v exec_cli >/dev/null || return 0
+        while echo "$1" && read -r HAYWIRE_NAME HAYWIRE_CONTENT; do
+          "$2" || return
+        done
+      }
+
+      # The client of the master gets descriptors 4 and 5, and that of the Sentinel 6 and 7.
+      start_clients() {
+        pipes=$(mktemp -d 2>/dev/null) && mkfifo "$pipes/4" "$pipes/5" "$pipes/6" "$pipes/7" || return
+        exec_cli '' "$master" "$master_port" <"$pipes/4" >"$pipes/5" 2>&1 &
+        clients=$!
+        password=${REDIS_SENTINEL_PASSWORD:-$password} \
+          exec_cli '' "$sentinel" "$sentinel_port" <"$pipes/6" >"$pipes/7" 2>/dev/null &
+        clients="$clients $!" carriage_return=$(printf '\r')
+        exec 4>"$pipes/4" 5<"$pipes/5" 6>"$pipes/6" 7<"$pipes/7"
+        rm -r "$pipes"
+      }
+
+      stop_clients() {
+        for client in $clients; do kill -KILL "$client" 2>/dev/null; done
+        clients=''
+      }
+
+      # Like a new client, it asks the Sentinel and logs in for each request. It fails if that Sentinel cannot say.
+      reconnect() {
+        [ -n "$clients" ] || { find_master && start_clients; } || return
+        host=${sentinel#\[}
+        printf '%s\n' "connect ${host%]} $sentinel_port" \
+          "sentinel get-master-addr-by-name $name" "sentinel ckquorum $name" >&6
+        # shellcheck disable=SC2046 # HOST PORT OK
+        set -- $(timeout 0.5 head -n 3 <&7)
+        [ "$3" = OK ] && echo "connect $1 $2" >&4 && return
+        stop_clients
+        last_name=''
+        return 1
+      }
+
+      store_again() {
+        if reconnect; then
+          commands_to_store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT" >&4
+          read_acknowledgement <&5 || fail "$reply $copies"
+        else
+          store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT"
+        fi
+      }
+
+      # Like a setting, an error is two lines, so the replies stay in step.
+      ask_for_setting() {
+        echo "$*" >&4
+        read_reply <&5 && read -r value <&5 && [ "$reply" = "$3" ] && echo "$value"
+      }
+
+      # Only the lines of INFO end in a carriage return.
+      still_serves() {
+        printf 'info replication\ndbsize\n' >&4
+        replication=''
+        while read_reply <&5 && [ "$reply" != "${reply%"$carriage_return"}" ]; do
+          replication=$replication$reply
+        done
+        case $reply in '' | *[!0-9]*) return 1 ;; esac
+        accepts_writes ask_for_setting
+      }
+
+      # Any doubt is left to the full probe.
+      probe_again() {
+        if reconnect && still_serves; then
+          require_proxy_to_master
+          echo served
+        else
+          stop_clients
+          probe_master
+        fi
+      }
+  write: |
+    eval "$REDIS_FUNCTIONS"; eval "$REDIS_REQUESTS"
+    store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT" && stay_running "$HAYWIRE_DONE" store_again
   # After an error, the client goes on with the next command. So each record has three answers, or else an error.
   writeEach: |
-    eval "$REDIS_FUNCTIONS"
+    eval "$REDIS_FUNCTIONS"; eval "$REDIS_REQUESTS"
     send_records() {
       while read -r key content; do
         commands_to_store "$key" "$content"

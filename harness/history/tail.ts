@@ -19,7 +19,8 @@ export class HistoryTail {
     path: string,
     { last = Infinity, types, probes }: { last?: number; types?: HistoryEvent['type'][]; probes?: string[] } = {},
   ) {
-    this.#marks = types?.map(type => `"type":"${type}"`) ?? probes?.map(probe => `"probe":"${probe}"`)
+    const marks = [types?.map(type => `"type":"${type}"`), probes?.map(probe => `"probe":"${probe}"`)]
+    this.#marks = types || probes ? marks.flatMap(some => some ?? []) : undefined
     this.#file = openSync(path, 'r')
     this.#position = Math.max(0, fstatSync(this.#file).size - last)
     this.#torn = this.#position > 0

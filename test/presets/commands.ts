@@ -15,7 +15,7 @@ interface Preset {
 
 export function presetCalled(name: string): Preset {
   const keys = mergedKeysOf(Buffer.from(`extends: ${name}\nworkload: {}`), 'lab.yaml') as Omit<Preset, 'run'>
-  const env = { PATH: process.env.PATH, ...keys.onNodes.env }
+  const env = { PATH: process.env.PATH, ...keys.clientCommands?.env, ...keys.onNodes.env }
   return {
     ...keys,
     run: (script, variables) => spawnSync('sh', ['-c', script], { env: { ...env, ...variables }, encoding: 'utf8' }),

@@ -47,6 +47,12 @@ test('a write that has to find another Sentinel does not ask for the name again'
   expect(run('write', cli.replace(/.*master0.*/, ''), variables)).toBe('0 HAYWIRE_MEMO=watcher ours 26379\nOK 0')
 })
 
+test('a value stays one word on one line', () => {
+  expect(printedBy('redis', 'commands_to_store key "$VALUE"', { VALUE: 'a "b"\nc\\n é' })).toBe(
+    String.raw`set key "a \"b\"\nc\\n é" ` + '\nwait 0 1000\n',
+  )
+})
+
 test('a write does not wait for a lost server', () => {
   const began = performance.now()
   expect(run('write', cli, { ...places, HAYWIRE_ADDRESSES: 'lost node', ANSWER: 'OK 0' })).toBe('0 OK 0')

@@ -52,7 +52,7 @@ export const noLogErrors: Check = {
     const { broken, missing, notFound } = findingsOf(view, lists)
     if (broken.length + missing.length > 0) return undefined
     const names = notFound.map(({ why }) => why).join('; ')
-    return `${names}. Correct \`onNodes.logs\`; the other logs have no fatal line`
+    return `${names}. Name the right log in \`onNodes.logs\`; the other logs have no fatal line`
   },
   measure(view) {
     const nodes = lastLogsOf(view).flatMap(({ node, last }) => (last?.value?.noProductLog ? node : []))

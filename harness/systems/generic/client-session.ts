@@ -6,7 +6,7 @@ import { textOf } from '../../text/error-text.ts'
 import { runAsClient, type ClientSettings } from './client-command.ts'
 import { takeMemo } from './client-memo.ts'
 
-/** It is older output that is dropped, since the latest explains why a command ended. */
+/** Only the last lines are kept, which say why it ended. */
 const mostErrorLines = 100
 
 export class ClientSession {

@@ -145,7 +145,11 @@ export function commandProbes(target: GenericTarget): SlowProbe<GenericTarget>[]
       // A command on the nodes is no client's session.
       const backoff = new Backoff(backoffPlan, sampling.clock, endpoint.onAnyNode ? undefined : cues)
       const samplerTo = (emit: Emit): Sampler => commandSampler(endpoint, target, { ...sampling, emit, access })
-      const sampler = intervals.slowing(keyOf(endpoint), spacedOut(samplerTo, backoff, sampling.emit))
+      const sampler = intervals.slowing(
+        keyOf(endpoint),
+        spacedOut(samplerTo, backoff, sampling.emit),
+        () => cues?.read().limits ?? {},
+      )
       everyPeriod(endpointEveryMs, sampler, sampling)
     },
   }))

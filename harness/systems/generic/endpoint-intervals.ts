@@ -1,4 +1,5 @@
 // Runs an endpoint's command less often once the calibration has found it too costly.
+import type { LimitValues } from '../../history/history.ts'
 import type { Calibration } from '../../history/schema/machine-samples.ts'
 import { HistoryTail } from '../../history/tail.ts'
 import type { Sampler } from '../../probes/client.ts'
@@ -15,13 +16,14 @@ export class EndpointIntervals {
     signal.addEventListener('abort', () => this.#close(), { once: true })
   }
 
-  /** Passes on only as many ticks as the command with this key can afford. */
-  slowing(key: string, sampler: Sampler): Sampler {
+  /** Passes on only as many ticks as the command with this key can afford, and as the running scenario's limits need. */
+  slowing(key: string, sampler: Sampler, limitsNow: () => LimitValues): Sampler {
     let skipped = 0
     return tick => {
       this.#read()
       skipped += 1
-      if (skipped * endpointEveryMs < (this.#everyMs.get(key) ?? 0)) return
+      const nextGapMs = (skipped + 1) * endpointEveryMs
+      if (nextGapMs <= (this.#everyMs.get(key) ?? 0) && nextGapMs <= shortestOf(limitsNow())) return
       skipped = 0
       sampler(tick)
     }
@@ -38,4 +40,9 @@ export class EndpointIntervals {
     this.#tail?.close()
     this.#tail = undefined
   }
+}
+
+/** An interruption that is over its limit must not fit between two samples. */
+function shortestOf({ outageMs = Infinity, readGapMs = Infinity, recoveryGapMs = Infinity }: LimitValues): number {
+  return Math.min(outageMs, readGapMs, recoveryGapMs)
 }

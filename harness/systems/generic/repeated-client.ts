@@ -76,14 +76,15 @@ export class RepeatedClient {
       this.#keep(session, startedWith)
       return { code: 0, stdout, printed: `${stdout}\n${session.takeErrors()}`.trim() }
     }
-    const late = setTimeout(() => void session.end(), code === undefined ? 0 : exitMs)
+    const late = setTimeout(() => void session.end(), cutShort === undefined ? exitMs : 0)
     const ended = await session.ended
     clearTimeout(late)
     const printed = `${stdout}\n${ended.printed}`.trim()
     // It may have been about to exit when the request was sent, so its exit code says nothing about that one.
     if (code === 0 && running) return { code: null, stdout, printed, cutShort: 'it exited without `$HAYWIRE_DONE`' }
     if (code !== undefined) return { code, stdout, printed }
-    return { code: null, stdout, printed, cutShort: cutShort ?? ended.cutShort ?? 'it was killed' }
+    if (cutShort !== undefined) return { code: null, stdout, printed, cutShort }
+    return { ...ended, code: null, stdout, printed, cutShort: ended.cutShort ?? 'it was killed' }
   }
 
   async #answerOf(session: ClientSession): Promise<Answer> {

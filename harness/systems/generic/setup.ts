@@ -78,7 +78,8 @@ const asks: SetupQuestion<GenericTarget>[] = [
     asks: 'Client command that writes a record named $HAYWIRE_NAME (optional; one is written now)',
     usual: nothing,
     async tried({ target }) {
-      const answer = await new CommandWriter(target).create(triedName)
+      const writer = new CommandWriter(target)
+      const answer = await writer.create(triedName).finally(() => writer.close())
       if (answer.phase !== 'ok') throw new Error(`it was not acknowledged: ${answer.error}`)
       return `${triedName} was acknowledged`
     },

@@ -102,7 +102,7 @@ async function outcomeOn(target: GenericTarget, access: MemoryCluster): Promise<
 
 test.for<[string, string, RegExp]>([
   ['true', 'ready', /^pass/],
-  ['echo hidden', 'ready', /^not checked: n1: the log of PostgreSQL's logging collector was not found\. Correct/],
+  ['echo hidden', 'ready', /^not checked: n1: the log of PostgreSQL's logging collector was not found\. Name/],
   ['echo hidden', 'PANIC', /^fail: .*n1 logged a fatal line/],
   ['echo /pg/log/1.log', 'ready', /^not checked: n1: \/pg\/log\/\*\.log was not found/],
   ['echo gone >&2; false', 'ready', /^unknown: n1: the product's log could not be read: the search .* failed: gone$/],

@@ -7,7 +7,10 @@ export const workloadSchema = workload.extend({
   perSecond: perSecond
     .max(100_000)
     .meta({ usualMaximum: mostPerSecond })
-    .describe('Writes per second: up to 100, or 100000 with a `module`. Below 1, write stalls cannot be measured.'),
+    .describe(
+      'Writes per second: up to 100, or 100000 with a `module`. A costly `write` runs less often. Below 1, write ' +
+        'stalls cannot be measured.',
+    ),
   module: z
     .string()
     .regex(/\.m?[jt]s$/, 'must be the path of a TypeScript or JavaScript file')

@@ -12,7 +12,7 @@ const longestWriteEveryMs = 1000
 
 /** The cores that the writes may use, and so may each endpoint. The size of a node is not known. */
 function coresFor(place: 'node' | 'test host'): number {
-  return place === 'node' ? 0.25 : Math.max(0.5, availableParallelism() / 4)
+  return place === 'node' ? 0.5 : Math.max(0.5, availableParallelism() / 4)
 }
 
 /** `cpuMs` is that of all the endpoint's commands in this place. It runs in whole seconds. */

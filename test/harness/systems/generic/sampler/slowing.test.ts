@@ -25,25 +25,34 @@ function newHistory(): { history: HistoryWriter; folder: string } {
 
 test.for([
   [0, 1000],
-  [250, 1000],
-  [260, 2000],
+  [500, 1000],
+  [510, 2000],
   [5000, 3000],
 ] as const)('an endpoint that takes %i ms of CPU on a node runs every %i ms', ([cpuMs, everyMs]) => {
   expect(endpointIntervalFor(cpuMs, 'node')).toBe(everyMs)
 })
 
-test('only the costly endpoint is slowed down, from its calibration on', () => {
+test.for([
+  [3000, [1, 2, 5, 8]],
+  [2900, [1, 2, 4, 6, 8]],
+] as const)('only the costly endpoint is slowed down, as far as a limit of %i ms allows', ([outageMs, costly]) => {
   const { history } = newHistory()
   history.append({ type: 'scenario', scenario: 'any', phase: 'begin' })
   const intervals = new EndpointIntervals(history.path, untilEnd())
   const ran = { costly: [] as number[], light: [] as number[] }
-  const samplers = Object.entries(ran).map(([name, times]) => intervals.slowing(name, ({ t }) => void times.push(t)))
+  const samplers = Object.entries(ran).map(([name, times]) =>
+    intervals.slowing(
+      name,
+      ({ t }) => void times.push(t),
+      () => ({ outageMs }),
+    ),
+  )
   const value = { key: 'costly', runs: 3, cpuMs: 900, tookMs: 950, slowed: { everyMs: 3000, usualMs: 1000 } }
   for (const t of [1, 2, 3, 4, 5, 6, 7, 8]) {
     if (t === 3) history.append({ type: 'sample', probe: 'calibration', value })
     for (const sampler of samplers) sampler({ t, slipMs: 0 })
   }
-  expect(ran).toEqual({ costly: [1, 2, 5, 8], light: [1, 2, 3, 4, 5, 6, 7, 8] })
+  expect(ran).toEqual({ costly, light: [1, 2, 3, 4, 5, 6, 7, 8] })
 })
 
 test("a write's CPU time is measured without its waits, and its output stays as it is", async () => {
