@@ -1,4 +1,5 @@
 versions:
+  oldest: { debian: bullseye }
   newest: { debian: testing }
 printVersion: [sh, -c, keepalived --version 2>&1]
 needsOwnImage: keepalived has no official image

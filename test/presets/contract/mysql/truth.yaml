@@ -1,4 +1,5 @@
 versions:
+  oldest: { conda: [mysql-server=8.0, mysql-client=8.0] }
   newest: { conda: [mysql-server=9.6, mysql-client=9.6] }
 printVersion: [mysqld, --version]
 runs:

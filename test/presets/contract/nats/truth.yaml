@@ -1,4 +1,5 @@
 versions:
+  oldest: { debian: bookworm }
   newest: { debian: testing }
 printVersion: [nats-server, --version]
 runs:

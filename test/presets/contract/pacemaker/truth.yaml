@@ -1,4 +1,5 @@
 versions:
+  oldest: { debian: bullseye }
   newest: { debian: testing }
 printVersion: [pacemakerd, --version]
 needsOwnImage: Pacemaker has no official image

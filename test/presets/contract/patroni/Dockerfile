@@ -2,6 +2,7 @@
 # BusyBox in place of procps, no volume and no psql but the one in PostgreSQL's folder.
 ARG BASE
 FROM ${BASE}
+ARG DEBIAN_FRONTEND=noninteractive
 ARG PG_MAJOR
 RUN groupadd --system --gid 999 postgres \
  && useradd --system --uid 999 --gid postgres --create-home --shell /bin/bash postgres \

@@ -1,4 +1,5 @@
 versions:
+  oldest: { debian: bullseye, args: { PG_MAJOR: '13' } }
   newest: { debian: testing, args: { PG_MAJOR: '18' } }
 printVersion: [python3, /patroni.py, --version]
 runs:

@@ -1,4 +1,7 @@
 versions:
+  oldest:
+    conda: [postgresql=12]
+    args: { PG_MAJOR: '12', PGDATA: /var/lib/postgresql/data, DATA: /var/lib/postgresql/data }
   newest:
     { debian: testing, args: { PG_MAJOR: '18', PGDATA: /var/lib/postgresql/18/docker, DATA: /var/lib/postgresql } }
 printVersion: [postgres, --version]

@@ -1,4 +1,5 @@
 versions:
+  oldest: { conda: [redis-server=6.2] }
   newest: { conda: [redis-server=8.8] }
 printVersion: [redis-server, --version]
 runs:
