@@ -8,7 +8,12 @@ endpoints:
   valkey: null
   master: null
   redis: tcp://NODE:6379
-  slots: { command: 'eval "$REDIS_CLUSTER_FUNCTIONS"; probe_slots "$HAYWIRE_ADDRESS"', expect: served, nodes: primary }
+  slots:
+    command: |
+      eval "$REDIS_CLUSTER_FUNCTIONS"; eval "$REDIS_REQUESTS"; eval "$REDIS_CLUSTER_REQUESTS"
+      probe_slots "$HAYWIRE_ADDRESS" && stay_running "$HAYWIRE_DONE" probe_slots_again
+    expect: served
+    nodes: primary
 onNodes:
   env:
     REDIS_CLUSTER_FUNCTIONS: &functions |
@@ -148,11 +153,16 @@ onNodes:
         is_acknowledged "${said%%[!A-Z]*}" "${copies:--1}"
       }
 
-      # The number at the end of the name chooses the shard.
-      store_at_any() {
+      # Sets $place to one of its arguments. The number at the end of the name chooses the shard.
+      choose_place() {
         number=1${HAYWIRE_NAME##*[!0-9]}
         shift $((number % $#))
-        store_at "$1"
+        place=$1
+      }
+
+      store_at_any() {
+        choose_place "$@"
+        store_at "$place"
       }
 
       # shellcheck disable=SC2086 # one word for each place
@@ -209,12 +219,12 @@ onNodes:
       on_each_master() {
         printed=$(
           find_masters
-          for master in $masters; do
+          for one in $masters; do
             patience=4
-            require_serving "${master%/*}"
+            require_serving "${one%/*}"
             patience=''
             "$1" || exit
-            require_serving "${master%/*}"
+            require_serving "${one%/*}"
           done
         ) || exit
         printf '%s\n' "$printed" | sort -u
@@ -253,14 +263,59 @@ onNodes:
 onWitnesses: null
 voters: null
 clientCommands:
-  env: { REDIS_CLUSTER_FUNCTIONS: *functions }
+  env:
+    REDIS_CLUSTER_FUNCTIONS: *functions
+    REDIS_CLUSTER_REQUESTS: |
+      connect_to() {
+        split_server "$1"
+        [ -n "$clients" ] || start_clients "$server_host" "$server_port" || return
+        print_connect "$server_host" "$server_port" >&4
+      }
+
+      # After MOVED nothing is stored, so a new client looks for the shard.
+      store_in_cluster_again() {
+        # shellcheck disable=SC2086 # one word for each place
+        choose_place $places
+        if connect_to "${place%/*}"; then
+          commands_to_store "$HAYWIRE_NAME{${place#*/}}" "$HAYWIRE_CONTENT" >&4
+          read_acknowledgement <&5 && return
+          case $reply in MOVED*) stop_clients ;; *) echo HAYWIRE_MEMO= >&2; fail "$reply $copies" ;; esac
+        fi
+        store_in_cluster || fail "${said:-no answer from $server_host}"
+      }
+
+      # Only the lines of CLUSTER INFO end in a carriage return, and only those of CLUSTER NODES have an @.
+      still_has_slots() {
+        printf 'cluster info\ncluster nodes\ndbsize\n' >&4
+        read_reply <&5 && [ "$reply" = "cluster_state:ok$carriage_return" ] || return
+        has_slots=false
+        while read_reply <&5; do
+          case $reply in
+            *' myself,master'*' connected '[0-9]*) has_slots=true ;;
+            *@* | *"$carriage_return") ;;
+            *) break ;;
+          esac
+        done
+        case $reply in *[!0-9]*) false ;; *) "$has_slots" ;; esac
+      }
+
+      # Any doubt is left to the full probe.
+      probe_slots_again() {
+        if connect_to "$server" && still_has_slots && still_serves; then
+          echo served
+        else
+          stop_clients
+          probe_slots "$HAYWIRE_ADDRESS"
+        fi
+      }
   # With one server, the question is whether that one can commit.
   write: |
-    eval "$REDIS_CLUSTER_FUNCTIONS"
+    eval "$REDIS_CLUSTER_FUNCTIONS"; eval "$REDIS_REQUESTS"; eval "$REDIS_CLUSTER_REQUESTS"
     case $servers in
       *' '*) store_in_cluster ;;
       *) store_on "$servers" ;;
     esac || fail "${said:-no answer from $server_host}"
+    [ -z "$places" ] || stay_running "$HAYWIRE_DONE" store_in_cluster_again
   refused: ^(CLUSTERDOWN|MOVED|ASK|READONLY|NOREPLICAS|LOADING)\b
   read: eval "$REDIS_CLUSTER_FUNCTIONS"; on_each_master print_names
   readContent: eval "$REDIS_CLUSTER_FUNCTIONS"; on_each_master print_records

@@ -393,16 +393,24 @@ clientCommands:
         done
       }
 
-      # The client of the master gets descriptors 4 and 5, and that of the Sentinel 6 and 7.
+      # start_clients HOST PORT. That server's client gets descriptors 4 and 5, and the Sentinel's, if any, 6 and 7.
       start_clients() {
         pipes=$(mktemp -d 2>/dev/null) && mkfifo "$pipes/4" "$pipes/5" "$pipes/6" "$pipes/7" || return
-        exec_cli '' "$master" "$master_port" <"$pipes/4" >"$pipes/5" 2>&1 &
-        clients=$!
-        password=${REDIS_SENTINEL_PASSWORD:-$password} \
-          exec_cli '' "$sentinel" "$sentinel_port" <"$pipes/6" >"$pipes/7" 2>/dev/null &
-        clients="$clients $!" carriage_return=$(printf '\r')
-        exec 4>"$pipes/4" 5<"$pipes/5" 6>"$pipes/6" 7<"$pipes/7"
+        exec_cli '' "$1" "$2" <"$pipes/4" >"$pipes/5" 2>&1 &
+        clients=$! carriage_return=$(printf '\r')
+        exec 4>"$pipes/4" 5<"$pipes/5"
+        if [ -n "$sentinel" ]; then
+          password=${REDIS_SENTINEL_PASSWORD:-$password} \
+            exec_cli '' "$sentinel" "$sentinel_port" <"$pipes/6" >"$pipes/7" 2>/dev/null &
+          clients="$clients $!"
+          exec 6>"$pipes/6" 7<"$pipes/7"
+        fi
         rm -r "$pipes"
+      }
+
+      print_connect() {
+        host=${1#\[}
+        echo "connect ${host%]} $2"
       }
 
       stop_clients() {
@@ -412,13 +420,12 @@ clientCommands:
 
       # Like a new client, it asks the Sentinel and logs in for each request. It fails if that Sentinel cannot say.
       reconnect() {
-        [ -n "$clients" ] || { find_master && start_clients; } || return
-        host=${sentinel#\[}
-        printf '%s\n' "connect ${host%]} $sentinel_port" \
-          "sentinel get-master-addr-by-name $name" "sentinel ckquorum $name" >&6
+        [ -n "$clients" ] || { find_master && start_clients "$master" "$master_port"; } || return
+        print_connect "$sentinel" "$sentinel_port" >&6
+        printf '%s\n' "sentinel get-master-addr-by-name $name" "sentinel ckquorum $name" >&6
         # shellcheck disable=SC2046 # HOST PORT OK
         set -- $(timeout 0.5 head -n 3 <&7)
-        [ "$3" = OK ] && echo "connect $1 $2" >&4 && return
+        [ "$3" = OK ] && print_connect "$1" "$2" >&4 && return
         stop_clients
         last_name=''
         return 1
