@@ -13,6 +13,7 @@ import { knownOutages } from './known-outages.ts'
 import { idleLateness, lateness } from './lateness.ts'
 import { moduleRate } from './module-rate.ts'
 import { powerOff } from './power-off.ts'
+import { presetClients } from './preset-clients.ts'
 import { start } from './start.ts'
 import { suite } from './suite.ts'
 import { watchedByMany } from './viewers.ts'
@@ -31,6 +32,7 @@ export const parts: Record<string, Part> = {
   },
   containers: signal => saying('partitions of a container', say, () => containerCut(say, signal)),
   watching: async signal => [await saying('the cost of watching', say, () => watchingCost(say, signal))],
+  clients: signal => saying("the presets' clients", say, () => presetClients(say, signal)),
   workload: async signal => [await saying('a workload module and pgbench', say, () => moduleRate(say, signal))],
   ...Object.fromEntries(
     Object.entries(fileParts).map(([name, measure]): [string, Part] => [

@@ -31,7 +31,7 @@ export interface Usage {
 }
 
 /** Linux reports CPU time in these ticks on every architecture that Node supports. */
-const tickMs = 10
+export const tickMs = 10
 
 /** A process and all its descendants, parents first. */
 export function familyOf(root: number): number[] {

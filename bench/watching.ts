@@ -13,15 +13,13 @@ import type { GenericTarget } from '../harness/systems/generic/target.ts'
 import { accessTo, faultKinds } from '../harness/systems/index.ts'
 import { rehearsedLoad } from '../harness/systems/contract/system.ts'
 import type { SourceLike } from '../harness/target/keys/source.ts'
-import type { Bench } from './bench.ts'
 import { against, type Figure } from './figure.ts'
+import { percentDuring } from './machine-cpu.ts'
 import { watched, type Watched } from './watched.ts'
 
 const burn = "python3 -Sc 'import time\nwhile time.process_time() < 0.1: pass'"
 const unwatchedMs = 15_000
 const recoveryWatchMs = 30_000
-/** Linux reports CPU time in ticks of this length. */
-const tickMs = 10
 
 /** All processes of the node count, less what they use unwatched. So the SSH server and the fault count too. */
 export async function watchingCost(say: (line: string) => void, signal: AbortSignal): Promise<Figure> {
@@ -31,9 +29,14 @@ export async function watchingCost(say: (line: string) => void, signal: AbortSig
   const onNodes = { ...plain.onNodes, holds: costly(plain.onNodes.holds), whole: costly(plain.onNodes.whole) }
   const target = { ...plain, onNodes }
   const bench = { target, access: accessTo(target), signal }
+  const nodes = target.nodes.map(
+    ({ name }) =>
+      (command: string) =>
+        bench.access.root(name).run(command, { signal }),
+  )
   try {
-    const unwatched = await percentDuring(bench, () => pause(unwatchedMs, undefined, { signal }))
-    const all = await watched(bench, run => percentDuring(bench, () => stopOfThePrimary(run)))
+    const unwatched = await percentDuring(nodes, () => pause(unwatchedMs, undefined, { signal }))
+    const all = await watched(bench, run => percentDuring(nodes, () => stopOfThePrimary(run)))
     return {
       name: 'watching a node whose status commands take 100 ms of CPU each',
       samplesMs: [all - unwatched],
@@ -44,18 +47,6 @@ export async function watchingCost(say: (line: string) => void, signal: AbortSig
     await bench.access.close()
     await lab.down()
   }
-}
-
-/** The mean of the nodes. */
-async function percentDuring({ target, access, signal }: Bench, work: () => Promise<void>): Promise<number> {
-  const ticks = "cat /proc/[0-9]*/stat | sed 's/.*) //' | awk '{ sum += $12 + $13 + $14 + $15 } END { print sum }'"
-  const usedMs = async (): Promise<number> => {
-    const results = await Promise.all(target.nodes.map(({ name }) => access.root(name).run(ticks, { signal })))
-    return results.reduce((sum, { stdout }) => sum + Number(stdout) * tickMs, 0) / results.length
-  }
-  const [before, began] = [await usedMs(), performance.now()]
-  await work()
-  return (100 * ((await usedMs()) - before)) / (performance.now() - began)
 }
 
 async function stopOfThePrimary(run: Watched): Promise<void> {
