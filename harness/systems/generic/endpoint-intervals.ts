@@ -16,7 +16,7 @@ export class EndpointIntervals {
     signal.addEventListener('abort', () => this.#close(), { once: true })
   }
 
-  /** Passes on only as many ticks as the command with this key can afford, and as the running scenario's limits need. */
+  /** Passes on only as many ticks as the command with this key can afford, or as the scenario's limits need. */
   slowing(key: string, sampler: Sampler, limitsNow: () => LimitValues): Sampler {
     let skipped = 0
     return tick => {

@@ -79,7 +79,8 @@ const asks: SetupQuestion<GenericTarget>[] = [
     usual: nothing,
     async tried({ target }) {
       const writer = new CommandWriter(target)
-      const answer = await writer.create(triedName).finally(() => writer.close())
+      const answer = await writer.create(triedName)
+      await writer.close()
       if (answer.phase !== 'ok') throw new Error(`it was not acknowledged: ${answer.error}`)
       return `${triedName} was acknowledged`
     },
