@@ -58,10 +58,8 @@ export class Clients {
     timeoutMs: number,
   ) {
     const { path, clock } = parts.history
-    this.#parts = {
-      ...parts,
-      cues: new Cues(path, clock, abandonedSessionsWatch(parts.access, clock, this.#over.signal)),
-    }
+    const watch = writer?.leavesSessions && abandonedSessionsWatch(parts.access, clock, this.#over.signal)
+    this.#parts = { ...parts, cues: new Cues(path, clock, watch) }
     this.#workload =
       writer && asksFor(scenario, 'workload') && parts.target.workload
         ? new Workload({

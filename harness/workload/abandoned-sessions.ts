@@ -15,12 +15,12 @@ const leastGrowth = 5
 /** A client that is blocked asks again only at its next timeout, and must not get an old answer then. */
 const readsOnMs = 12_000
 
-/** The function answers from earlier readings. Its first call takes the counts that later ones are compared with. */
+/** The function answers from earlier readings. Those are compared with the counts when it was made. */
 export function abandonedSessionsWatch(access: Access, clock: RunClock, signal: AbortSignal): () => boolean {
   const nodes = dataNodesOf(access.target.nodes)
     .filter(({ name }) => !lacksShell(access.target, name))
     .map(({ name }) => ({ name, least: Infinity, growth: 0, isFollowed: false }))
-  let until: number | undefined
+  let until = 0
   const follow = async (node: (typeof nodes)[number]): Promise<void> => {
     node.isFollowed = true
     do {
@@ -28,12 +28,16 @@ export function abandonedSessionsWatch(access: Access, clock: RunClock, signal: 
       node.least = Math.min(node.least, count ?? Infinity)
       node.growth = (count ?? 0) - node.least
       await pause(restMs, undefined, { signal }).catch(() => undefined)
-    } while (!signal.aborted && now(clock) < (until ?? 0))
+    } while (!signal.aborted && now(clock) < until)
     Object.assign(node, { growth: 0, isFollowed: false })
   }
-  return () => {
-    until = until === undefined ? 0 : now(clock) + readsOnMs
+  const followAll = (): void => {
     for (const node of nodes) if (!node.isFollowed && !signal.aborted) void follow(node)
+  }
+  followAll()
+  return () => {
+    until = now(clock) + readsOnMs
+    followAll()
     return nodes.some(({ growth }) => growth >= leastGrowth)
   }
 }

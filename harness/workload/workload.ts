@@ -231,8 +231,6 @@ export class Workload {
           'the cluster stores the record, and that `read` lists its name',
       )
     this.#slowDownFor(this.#writer.cost)
-    // The first call counts the sessions on the healthy cluster.
-    this.#cues?.areSessionsPilingUp()
     await this.#connectKept(signal)
     this.#running = Array.from({ length: this.#clients }, (_, index) =>
       this.#create(`${this.#writer.writes.clients}-${index + 1}`, index),

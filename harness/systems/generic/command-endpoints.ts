@@ -15,6 +15,7 @@ import type { Emit } from '../../probes/samples.ts'
 import { shortly } from '../../probes/sampling.ts'
 import { everyPeriod } from '../../probes/schedule.ts'
 import { addressOf, type TargetNode } from '../../target/target.ts'
+import { abandonedSessionsWatch } from '../../workload/abandoned-sessions.ts'
 import { Backoff, type BackoffPlan, type Turn } from '../../workload/backoff.ts'
 import { Cues } from '../../workload/cues.ts'
 import type { SlowProbe } from '../contract/system.ts'
@@ -139,7 +140,11 @@ export function commandProbes(target: GenericTarget): SlowProbe<GenericTarget>[]
     ...(endpoint.node === undefined ? {} : { node: endpoint.node }),
     awaited: true,
     start({ access, looking: sampling, context }) {
-      cues ??= new Cues(context.historyPath, sampling.clock)
+      cues ??= new Cues(
+        context.historyPath,
+        sampling.clock,
+        abandonedSessionsWatch(access, sampling.clock, sampling.signal),
+      )
       sampling.signal.addEventListener('abort', () => cues?.close())
       intervals ??= new EndpointIntervals(context.historyPath, sampling.signal)
       // A command on the nodes is no client's session.
@@ -160,7 +165,7 @@ function spacedOut(samplerTo: (emit: Emit) => Sampler, backoff: Backoff, emit: E
   const turns = new Map<number, Turn>()
   const sampler = samplerTo(sample => {
     const turn = turns.get(sample.t)
-    turn?.ended(sample)
+    turn?.ended({ phase: sample.error === undefined ? 'ok' : 'info', error: sample.error })
     emit({ ...sample, ...(turn?.heldBackMs && { heldBackMs: turn.heldBackMs }) })
   })
   return tick => {
