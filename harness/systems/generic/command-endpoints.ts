@@ -146,7 +146,7 @@ export function commandProbes(target: GenericTarget): SlowProbe<GenericTarget>[]
         abandonedSessionsWatch(access, sampling.clock, sampling.signal),
       )
       sampling.signal.addEventListener('abort', () => cues?.close())
-      intervals ??= new EndpointIntervals(context.historyPath, sampling.signal)
+      intervals ??= new EndpointIntervals(context.historyPath, sampling)
       // A command on the nodes is no client's session.
       const backoff = new Backoff(backoffPlan, sampling.clock, endpoint.onAnyNode ? undefined : cues)
       const samplerTo = (emit: Emit): Sampler => commandSampler(endpoint, target, { ...sampling, emit, access })
@@ -168,11 +168,14 @@ function spacedOut(samplerTo: (emit: Emit) => Sampler, backoff: Backoff, emit: E
     turn?.ended({ phase: sample.error === undefined ? 'ok' : 'info', error: sample.error })
     emit({ ...sample, ...(turn?.heldBackMs && { heldBackMs: turn.heldBackMs }) })
   })
-  return tick => {
+  return (tick, settled) => {
     const turn = backoff.take()
-    if (!turn) return
+    if (!turn) return settled?.()
     turns.set(tick.t, turn)
-    sampler(tick, () => turns.delete(tick.t))
+    sampler(tick, () => {
+      turns.delete(tick.t)
+      settled?.()
+    })
   }
 }
 

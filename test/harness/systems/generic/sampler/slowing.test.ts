@@ -33,12 +33,12 @@ test.for([
 })
 
 test.for([
-  [3000, [1, 2, 5, 8]],
-  [2900, [1, 2, 4, 6, 8]],
+  [3000, [1, 5, 8]],
+  [2900, [1, 4, 6, 8]],
 ] as const)('only the costly endpoint is slowed down, as far as a limit of %i ms allows', ([outageMs, costly]) => {
   const { history } = newHistory()
   history.append({ type: 'scenario', scenario: 'any', phase: 'begin' })
-  const intervals = new EndpointIntervals(history.path, untilEnd())
+  const intervals = new EndpointIntervals(history.path, { clock: history.clock, signal: untilEnd() })
   const ran = { costly: [] as number[], light: [] as number[] }
   const samplers = Object.entries(ran).map(([name, times]) =>
     intervals.slowing(
@@ -48,11 +48,12 @@ test.for([
     ),
   )
   const value = { key: 'costly', runs: 3, cpuMs: 900, tookMs: 950, slowed: { everyMs: 3000, usualMs: 1000 } }
+  // No attempt ever ends, so there is only one before the calibration.
   for (const t of [1, 2, 3, 4, 5, 6, 7, 8]) {
     if (t === 3) history.append({ type: 'sample', probe: 'calibration', value })
     for (const sampler of samplers) sampler({ t, slipMs: 0 })
   }
-  expect(ran).toEqual({ costly, light: [1, 2, 3, 4, 5, 6, 7, 8] })
+  expect(ran).toEqual({ costly, light: [1, 3, 4, 5, 6, 7, 8] })
 })
 
 test("a write's CPU time is measured without its waits, and its output stays as it is", async () => {
