@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../access.ts'
 import { lacksShell, userShellOn } from '../own-commands.ts'
 import { dataNodesOf } from '../target/target.ts'
-import { now, type RunClock } from '../time/clock.ts'
+import { now, startClock, type RunClock } from '../time/clock.ts'
 
 /** 08 is the state CLOSE_WAIT: the other side has closed the connection, and the server has not. */
 export const countAbandoned = String.raw`cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep -c ':[0-9A-F]\{4\} 08 '`
@@ -14,6 +14,8 @@ const restMs = 1000
 const leastGrowth = 5
 /** A client that is blocked asks again only at its next timeout, and must not get an old answer then. */
 const readsOnMs = 12_000
+const firstPollsMs = 3000
+const lastPollsMs = 8000
 
 /** The function answers from earlier readings. Those are compared with the counts when it was made. */
 export function abandonedSessionsWatch(access: Access, clock: RunClock, signal: AbortSignal): () => boolean {
@@ -29,7 +31,7 @@ export function abandonedSessionsWatch(access: Access, clock: RunClock, signal: 
       node.growth = (count ?? 0) - node.least
       await pause(restMs, undefined, { signal }).catch(() => undefined)
     } while (!signal.aborted && now(clock) < until)
-    Object.assign(node, { growth: 0, isFollowed: false })
+    node.isFollowed = false
   }
   const followAll = (): void => {
     for (const node of nodes) if (!node.isFollowed && !signal.aborted) void follow(node)
@@ -39,6 +41,21 @@ export function abandonedSessionsWatch(access: Access, clock: RunClock, signal: 
     until = now(clock) + readsOnMs
     followAll()
     return nodes.some(({ growth }) => growth >= leastGrowth)
+  }
+}
+
+/**
+ * For a wait whose polls are a client's requests. Call the result before each: it rests for half the time so far while
+ * sessions pile up, but not near the end, so that the wait still sees a recovery in time.
+ */
+export function restingPolls(access: Access, withinMs: number): (signal: AbortSignal) => Promise<void> {
+  const clock = startClock()
+  let arePilingUp: (() => boolean) | undefined
+  return async signal => {
+    const t = now(clock)
+    if (t < firstPollsMs) return
+    arePilingUp ??= abandonedSessionsWatch(access, clock, signal)
+    if (arePilingUp()) await pause(Math.max(0, Math.min(t / 2, withinMs - lastPollsMs - t)), undefined, { signal })
   }
 }
 

@@ -12,6 +12,9 @@ import { expectWritten } from '../shared/expectations.ts'
 import { OwnUpgrades } from '../shared/rolling-upgrade.ts'
 import type { ClusterDriver, ServiceFaults } from '../../scenario/context.ts'
 import type { Load } from '../contract/system.ts'
+import { milliseconds } from '../../time/duration.ts'
+import { restingPolls } from '../../workload/abandoned-sessions.ts'
+import { commandsOf } from './command-endpoints.ts'
 import { timeoutsFor } from './limits.ts'
 import { closedEverywhere, health } from './health.ts'
 import { killService } from './faults/kill-service.ts'
@@ -343,12 +346,15 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   }
 
   protected async expectAnswers(closedEndpoints: () => Promise<string[]>, within = this.timeouts.held): Promise<void> {
+    const hasCommands = commandsOf(this.cluster.target).some(({ onAnyNode }) => !onAnyNode)
+    const rest = hasCommands ? restingPolls(this.cluster.access, milliseconds(within)) : undefined
     await this.story.expect(message('step.clients-answered', 'clients are served'), {
       check: storedId('check', 'outage-within-limit'),
       expected: message('reason.answer-at-every-endpoint', 'every endpoint answers'),
       within,
       every: '500ms',
-      look: async () => {
+      look: async signal => {
+        await rest?.(signal)
         const closed = await closedEndpoints()
         return { value: closed, satisfied: closed.length === 0, observed: closed.join('; ') || 'all answer' }
       },
