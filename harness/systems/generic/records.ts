@@ -75,7 +75,11 @@ export class CommandWriter implements Writer {
   }
 
   async unlistedTrialWrites(prefix: string, signal: AbortSignal): Promise<string[]> {
-    const names = this.#commands.read === undefined ? [] : await unlistedTrialWrites(this, prefix, signal)
+    const { read, write = '' } = this.#commands
+    if (read === undefined) return []
+    // A command that stays running reads its later requests in another way, so one of those is tried.
+    if (staysRunning(write)) await this.create(`${prefix}first`)
+    const names = await unlistedTrialWrites(this, staysRunning(write) ? `${prefix}next-` : prefix, signal)
     if (names.length > 0) this.#unlisted.set(prefix, names)
     return names
   }

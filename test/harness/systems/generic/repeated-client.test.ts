@@ -1,9 +1,12 @@
 // A command that stays running acknowledges only what it says is done, and ends with its timeout.
-import { existsSync } from 'node:fs'
+import { existsSync, mkdtempDisposableSync } from 'node:fs'
 import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { CommandExit } from '../../../../harness/host/commands.ts'
+import { CommandWriter } from '../../../../harness/systems/generic/records.ts'
 import { RepeatedClient } from '../../../../harness/systems/generic/repeated-client.ts'
+import { untilEnd } from '../../../until-end.ts'
 
 /** Each request is a line of shell. */
 const evaluating = 'while eval "$LINE" || exit; do echo "$HAYWIRE_DONE"; read -r LINE || exit 0; done'
@@ -60,6 +63,14 @@ test('at most two stay after many requests at once', async () => {
   const first = await pids()
   expect(new Set(first).size).toBe(6)
   expect((await pids()).filter(pid => first.includes(pid))).toHaveLength(2)
+})
+
+test('a write that ignores the names of its later requests is found before the first fault', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-test-'))
+  const write = 'while touch "$HAYWIRE_NAME"; echo "$HAYWIRE_DONE"; read -r line; do :; done'
+  const writer = new CommandWriter({ onThisHost: { folder: folder.path, write, read: 'ls' } })
+  onTestFinished(() => writer.close())
+  expect(await writer.unlistedTrialWrites('hw-', untilEnd())).toContain('hw-next-try-1')
 })
 
 test('endless output ends it', async () => {
