@@ -92,7 +92,7 @@ function seeing(
   clock: RunClock,
 ): Pick<Watched, 'untilEndpoint' | 'seenSince'> {
   const { signal } = bench
-  const probe = `${mainEndpoint(bench).name}-tcp`
+  const probeName = (): string => `${mainEndpoint(bench).name}-tcp`
   return {
     async untilEndpoint(answers, within) {
       const after = endOfHistory(historyPath)
@@ -101,7 +101,7 @@ function seeing(
         async () => {
           const samples = readHistory(historyPath, { after }).filter(
             (event): event is SampleEvent =>
-              event.type === 'sample' && event.probe === probe && event.from === 'harness',
+              event.type === 'sample' && event.probe === probeName() && event.from === 'harness',
           )
           // Events are ordered by start time, but a sample that timed out is written after later ones.
           const last = samples.at(-1)
@@ -119,7 +119,7 @@ function seeing(
       await eventually(
         'all pending samples are recorded',
         async () => {
-          const last = lastLook(probe, 'harness') ?? 0
+          const last = lastLook(probeName(), 'harness') ?? 0
           return { value: last, satisfied: last > until, observed: `the last sample was at ${last} ms` }
         },
         { within: '10s', signal },
