@@ -13,11 +13,10 @@ export function uncleanStops({ events }: Pick<ScenarioView, 'events'>): string[]
 }
 
 function say(node: string, stop: StopEnding): string {
-  const { killed, waitedMs, extraMs } = stop
-  const uncounted = extraMs ? `; the last ${sayMs(extraMs)} of that do not count as an outage` : ''
-  if (!killed) return `${node} took ${sayMs(waitedMs)} to stop${uncounted} (\`docker stop\` would kill it: ${giveTime})`
+  const { killed, waitedMs } = stop
+  if (!killed) return `${node} took ${sayMs(waitedMs)} to stop (\`docker stop\` would kill it: ${giveTime})`
   const [what, edit] = killOf(stop)
-  return `no graceful stop of ${node} was tested: ${what} after ${sayMs(waitedMs)}${uncounted} (${edit})`
+  return `no graceful stop of ${node} was tested: ${what} after ${sayMs(waitedMs)} (${edit})`
 }
 
 const giveTime = 'set `stop_grace_period`'

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { constants } from 'node:os'
 import type Docker from 'dockerode'
 import type { StopEnding } from '../history/schema/fault.ts'
+import { killedExitCode } from '../text/no-answer.ts'
 import { ignoring } from './attached/docker.ts'
 
 /** The engine kills the container after this long. systemd gives each service 90 s to stop. */
@@ -11,8 +12,6 @@ const shutdownS = 120
 /** What `docker stop` allows unless the container has a timeout of its own. */
 const usualS = 10
 const alreadyStopped = 304
-/** 128 + SIGKILL */
-export const killedExitCode = 137
 
 /** Undefined if it was not running. Once `hurry` aborts, the container gets no more time than `docker stop` gives. */
 export async function stopGracefully(

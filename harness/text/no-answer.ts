@@ -23,6 +23,8 @@ export function noAnswerIn(output: string): string | undefined {
 
 /** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
 export const timedOut = 124
+/** 128 + SIGKILL */
+export const killedExitCode = 137
 
 /** The answer of a plain shell command, or null if it could not find out. `code` is null if it was killed. */
 export function answerOfExit({

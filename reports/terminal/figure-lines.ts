@@ -1,5 +1,6 @@
 // The figures of the console's summary: lines for the outages, and one for the written data.
 import { sayShare, type Tally } from '../../harness/presentation.ts'
+import { limitName } from '../../harness/target/limit-names.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { oneLine } from '../redact.ts'
 import { count, precise, sayCounted, sayFirst, sayOtherOutage, sayOutage, triedIn } from '../say.ts'
@@ -37,7 +38,9 @@ function sayOutageOf(outage: Outage): string {
   const { ms, errorMs, boundMs } = outage
   const whose = outage.limitName === 'writeStallMs' ? ' for writes' : ''
   const owner = outage.limitOfPreset ? "the preset's " : ''
-  const limit = boundMs === undefined ? '' : ` (${owner}limit ${sayMs(boundMs)}${whose})`
+  const { limitName: name = 'outageMs' } = outage
+  const which = ['outageMs', 'writeStallMs'].includes(name) ? '' : `${limitName(name)} `
+  const limit = boundMs === undefined ? '' : ` (${owner}${which}limit ${sayMs(boundMs)}${whose})`
   const length =
     outage.endedByHeal && !outage.exempt ? `at least ${precise(Math.max(0, ms - errorMs))}` : sayOutage(ms, errorMs)
   const where = outage.service === undefined ? '' : ` at ${outage.service}`

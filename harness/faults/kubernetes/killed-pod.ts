@@ -1,8 +1,8 @@
 // Notices that the kubelet killed a member's container at the end of its pod's grace period.
-import { killedExitCode } from '../../engine/stop-gracefully.ts'
 import type { FaultContext } from '../../fault.ts'
 import { stateOf } from '../../kubernetes/container-state.ts'
 import { membersOf } from '../../kubernetes/members.ts'
+import { killedExitCode } from '../../text/no-answer.ts'
 import type { PodReference } from './pods.ts'
 
 /** The kubelet gives the same exit code for these reasons. */

@@ -44,8 +44,8 @@ test.for<[string, StopEnding, number, number, string]>([
 test.for<[StopEnding, string]>([
   [
     extended,
-    'no graceful stop of n1 was tested: the engine killed it after 40 s; the last 30 s of that do not count as an ' +
-      'outage (start the server with `exec` in the entrypoint, or set `stop_signal`, `stop_grace_period` or ' +
+    'no graceful stop of n1 was tested: the engine killed it after 40 s (start the server with `exec` in the ' +
+      'entrypoint, or set `stop_signal`, `stop_grace_period` or ' +
       '`onNodes.stop`)',
   ],
   [
@@ -55,8 +55,7 @@ test.for<[StopEnding, string]>([
   ],
   [
     { of: 'container', waitedMs: 15_000, extraMs: 5000 },
-    'n1 took 15 s to stop; the last 5 s of that do not count as an outage (`docker stop` would kill it: set ' +
-      '`stop_grace_period`)',
+    'n1 took 15 s to stop (`docker stop` would kill it: set `stop_grace_period`)',
   ],
   [
     { of: 'unit', units: ['db.service'], waitedMs: 30_000, killed: 'timeout' },
