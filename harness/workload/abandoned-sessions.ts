@@ -5,8 +5,12 @@ import { lacksShell, userShellOn } from '../own-commands.ts'
 import { dataNodesOf } from '../target/target.ts'
 import { now, startClock, type RunClock } from '../time/clock.ts'
 
-/** 08 is the state CLOSE_WAIT: the other side has closed the connection, and the server has not. */
-export const countAbandoned = String.raw`cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep -c ':[0-9A-F]\{4\} 08 '`
+/**
+ * 08 is the state CLOSE_WAIT: the other side has closed the connection, and the server has not. The sixth field after
+ * it is the inode, which is 0 if the server never accepted the connection, as when it hangs.
+ */
+export const countAbandoned =
+  "cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep -cE ':[0-9A-F]{4} 08( +[^ ]+){5} +[1-9]'"
 
 const readMs = 5000
 const restMs = 1000

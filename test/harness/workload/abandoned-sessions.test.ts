@@ -5,7 +5,7 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 import { countAbandoned } from '../../../harness/workload/abandoned-sessions.ts'
 
-test('only the connections whose clients have gone are counted', async () => {
+test('only the accepted connections whose clients have gone are counted', async () => {
   const sockets: Socket[] = []
   const server = createServer({ allowHalfOpen: true }, socket => sockets.push(socket)).listen(0, '127.0.0.1')
   onTestFinished(() => {
@@ -23,4 +23,9 @@ test('only the connections whose clients have gone are counted', async () => {
   expect(counted()).toBe('0\n')
   for (const client of clients.slice(0, 6)) client.destroy()
   await expect.poll(counted).toBe('6\n')
+  // While this waits for the client's process, the server accepts nothing.
+  const connectAndClose = `require('net').connect(${port}, '127.0.0.1', () => process.exit())`
+  execFileSync(process.execPath, ['-e', connectAndClose])
+  expect(counted()).toBe('6\n')
+  await expect.poll(counted).toBe('7\n')
 })
