@@ -13,10 +13,11 @@ export const boundedExtraMs = (graceS + 2) * 1000
  */
 export function bounded(command: string, seconds: number): string {
   // `timeout` waits only for its own child, so that is a shell which SIGTERM always ends. BusyBox's makes no process
-  // group and exits 143. A session also holds the groups of any `timeout` in the command.
+  // group and exits 143. A session also holds the groups of any `timeout` in the command. An image without a shell
+  // has only Haywire's, on the PATH.
   return `(set -- sh -c ${quote(command)}
 command -v timeout >/dev/null || exec "$@"
-$(command -v setsid) timeout ${seconds} /bin/sh -c '"$@"; exit' sh "$@" &
+$(command -v setsid) timeout ${seconds} "$([ -x /bin/sh ] && echo /bin/sh || echo sh)" -c '"$@"; exit' sh "$@" &
 wait $!; code=$?
 case $code in 124 | 143)
   if pkill -s $! || kill -s TERM -- -$!; then sleep ${graceS}; kill -s KILL -- -$!; pkill -KILL -s $!; fi 2>/dev/null
