@@ -1,4 +1,5 @@
 // A lab's client machine has the cluster's programs, so that client commands need nothing installed on this host.
+import { staysRunning } from '../../harness/systems/generic/repeated-client.ts'
 import { quote } from '../../harness/access.ts'
 import { systemdNeeds } from '../systemd.ts'
 import { loginFile } from '../twin-lab.ts'
@@ -36,7 +37,9 @@ export function onClientMachine(
   // SSH passes only the variables that begin with HAYWIRE_.
   const sent = variables.map((name, index) => `HAYWIRE_ENV_${index}="$${name}" `).join('')
   const received = variables.map((name, index) => `export ${name}="$HAYWIRE_ENV_${index}"; `).join('')
-  const script = (readsInput ? watchers.withInput : watchers.withoutInput) + received + command
+  // Without input, it would announce that it takes another request, and then exit.
+  const once = !readsInput && staysRunning(command) ? 'export HAYWIRE_DONE=; ' : ''
+  const script = (readsInput ? watchers.withInput : watchers.withoutInput) + received + once + command
   const ssh = `${sent}ssh -F ${quote(loginFile(lab))} root@${lab.address(clients)} ${quote(script)}`
   // ssh holds the write end of its own input, so that input closes only when ssh dies.
   return readsInput ? ssh : `: | ${ssh} <>/dev/stdin`

@@ -38,6 +38,11 @@ test('a command has an empty input, and returns its own output and exit code', a
   })
 })
 
+test('a command that could stay running is told that no further request will come', async () => {
+  const { run } = await clientMachine()
+  expect(await run('echo "[${HAYWIRE_DONE-unset}]"')).toMatchObject({ code: 0, printed: '[]' })
+})
+
 test('a command is the login shell, so it can signal itself', async () => {
   const { run } = await clientMachine()
   expect(await run("trap 'exit 7' TERM; kill $$; echo goes on")).toMatchObject({ code: 7, printed: '' })
