@@ -14,8 +14,7 @@ await script(async () => {
   const request = requestFrom(process.argv.slice(2))
   if ('mistake' in request) return { code: exitCodes.usage, next: request.mistake }
   const { cases, parts, image } = request
-  const onlyBuilds = parts.length > 0 && parts.every(part => part === 'image')
-  const unfit = (await whyNoContainers()) ?? (onlyBuilds ? undefined : await whyNoCompose())
+  const unfit = (await whyNoContainers()) ?? (await whyNoCompose())
   if (unfit !== undefined) return { code: exitCodes.unfit, next: `The contract cannot run here: ${unfit}` }
 
   const engine = await openEngine(say)
