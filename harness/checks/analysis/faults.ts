@@ -25,6 +25,8 @@ export interface FaultTimeline {
   cutShort?: true
   /** the part of a graceful stop that the container engine's default timeout would have cut off */
   extraTime?: { from: number; to: number }
+  /** a graceful stop that reached the server, which had not exited after this long and was killed */
+  killedAfterMs?: number
   /** a person injected it */
   byHand?: true
   /** Nothing was injected into this node: it needs this device, which has the fault. */
@@ -72,6 +74,8 @@ export const leasesOf = memoized((view): FaultTimeline[] => {
       const to = t - tookMs + stop.waitedMs
       timeline.extraTime = { from: to - stop.extraMs, to }
     }
+    // In a pod, that looks the same as a PID 1 that never passes the signal on.
+    if (stop?.killed === 'timeout' && stop.of !== 'pod') timeline.killedAfterMs = stop.waitedMs
     timeline.phases[phase] ??= t
     faults.set(id, timeline)
   }

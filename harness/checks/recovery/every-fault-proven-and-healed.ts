@@ -1,6 +1,7 @@
 // A fault counts only if it was proven to take effect, and is over only if its heal was proven too.
 import type { Check, ScenarioView } from '../../check.ts'
 import type { FaultPhase } from '../../history/history.ts'
+import { sayMs } from '../../time/duration.ts'
 import { evidenceOf } from '../analysis/evidence.ts'
 import { leasesOf, describeFault, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, violation } from '../analysis/findings.ts'
@@ -60,7 +61,7 @@ function unhealed(view: ScenarioView, { phases }: FaultTimeline): boolean {
   return view.end !== undefined && phases.healed === undefined && phases['proven-healed'] === undefined
 }
 
-function problemsOf({ phases }: FaultTimeline): string[] {
+function problemsOf({ phases, killedAfterMs }: FaultTimeline): string[] {
   const absent = order
     .filter(phase => phases[phase] === undefined)
     .map(phase => `it was never ${phase.replace('-', ' ')}`)
@@ -74,7 +75,11 @@ function problemsOf({ phases }: FaultTimeline): string[] {
         ]
       : []
   })
-  return [...absent, ...disordered]
+  const killed =
+    killedAfterMs === undefined
+      ? []
+      : [`it was no graceful stop, because it ended in a kill after ${sayMs(killedAfterMs)}`]
+  return [...absent, ...disordered, ...killed]
 }
 
 function timeOf({ phases }: FaultTimeline, phase: FaultPhase): string {

@@ -42,6 +42,16 @@ test.for<[string, StopEnding, number, number, string]>([
 })
 
 test.for<[StopEnding, string]>([
+  [killed, 'unknown'],
+  [{ ...killed, of: 'unit' }, 'unknown'],
+  [{ ...killed, of: 'pod' }, 'pass'],
+  [{ ...killed, killed: 'signal-ignored' }, 'pass'],
+  [{ of: 'container', waitedMs: 15_000, extraMs: 5000 }, 'pass'],
+])('the proof of the stop %j is %s', ([stop, expected]) => {
+  expect(judgeScenario(viewWith(stop, 10, 12), ['every-fault-proven-and-healed'])[0]?.verdict).toBe(expected)
+})
+
+test.for<[StopEnding, string]>([
   [
     extended,
     'no graceful stop of n1 was tested: the engine killed it after 40 s (start the server with `exec` in the ' +
