@@ -1,6 +1,7 @@
 // Runs random fault sequences, and shrinks each failing one until nothing more can be removed.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import type { Target } from '../../harness/target/target.ts'
 import { textOf } from '../../harness/text/error-text.ts'
 import { readHistory } from '../../harness/history/history.ts'
 import { oneLine, plain } from '../../reports/redact.ts'
@@ -41,12 +42,9 @@ interface ExploreOptions {
 
 /** Returns what was tried and found, even if an error ended the exploration early. */
 export async function explore(options: ExploreOptions): Promise<{ record: Exploration; stopped?: unknown }> {
-  const { target, out, seed, interrupts, screen } = options
+  const { target, out, seed, interrupts } = options
   const { described } = target
-  // Only the nodes can tell which faults a real cluster supports. Asking them changes nothing.
-  const found = target.real
-    ? (await target.up({ defects: [], say: screen.say, signal: interrupts.interrupted })).target
-    : described
+  const found = target.real ? await inspected(options) : described
   if (kindsFor(found).length === 0)
     throw new ExitError(
       exitCodes.usage,
@@ -69,6 +67,13 @@ export async function explore(options: ExploreOptions): Promise<{ record: Explor
     record.end(interrupts.interrupted.aborted ? 'interrupted' : textOf(stopped))
     return { record, stopped }
   }
+}
+
+/** Only the nodes can tell which faults a real cluster supports. Each sequence attaches to them again. */
+async function inspected({ target, screen, interrupts }: ExploreOptions): Promise<Target> {
+  const up = await target.up({ defects: [], say: screen.say, signal: interrupts.interrupted })
+  await up.down()
+  return up.target
 }
 
 interface Exploring extends ExploreOptions {
