@@ -198,19 +198,20 @@ test('the last faults before a failure are tried first, and nothing twice', asyn
   expect([shortest.sequence, tried]).toEqual([[cut(0, 3, 3)], [[cut(0, 30, 3)]]])
 })
 
-test('a real cluster gets only the faults that its nodes support', async () => {
+test('a real cluster gets only the faults that its nodes support, and is released after the inspection', async () => {
   const checkNames = twins['ssm-twin']?.described()
   if (!checkNames) throw new Error('there is no twin of SSM')
   const { power: _, network: _none, ...rest } = checkNames
   const found = { ...rest, nodes: rest.nodes.map(({ root: _, ...node }) => node) }
   const interrupts = { interrupted: untilEnd(), abandoned: untilEnd(), stop: () => undefined }
+  let isAttached = true
   const exploring = explore({
     target: {
       name: 'real.yaml',
       system: 'ssm',
       real: checkNames,
       described: checkNames,
-      up: async () => ({ target: found, down: async () => undefined }),
+      up: async () => ({ target: found, down: async () => void (isAttached = false) }),
     },
     defects: [],
     seed: 1,
@@ -220,6 +221,7 @@ test('a real cluster gets only the faults that its nodes support', async () => {
     screen: openScreen(process.stderr),
   })
   await expect(exploring).rejects.toThrow('supports none of the faults')
+  expect(isAttached).toBe(false)
 })
 
 test('a cluster that may lose only one node is healthy before each fault', () => {
