@@ -44,12 +44,11 @@ export interface TargetFinding {
 
 type Seen = string | (Pick<Required<TargetFinding>, 'programs'> & Pick<TargetFinding, 'hazards'>)
 
-/**
- * A user's commands have timeouts of their own, which say more, so their limit only ends a test that is stuck. Tests
- * run in parallel; the health check comes last.
- */
+/** A user's commands have timeouts of their own, which say more, so their limit only ends a test that is stuck. */
 const limitsMs = { access: 40_000, commands: 300_000 }
 const ofAccess = new Set(['console', 'root', 'power', 'pages', 'client'])
+/** Costly commands would slow each other down until they time out. With two, one that hangs does not hold up the rest. */
+const commandsAtOnce = 2
 
 interface InspectOptions {
   /** gets each result as soon as it is known */
@@ -77,7 +76,7 @@ async function runTests(
 ): Promise<TargetFinding[]> {
   const access = accessTo(target)
   const browser = new KeptBrowser()
-  const { introduce, page, looks: inspections } = systemOf(target).setup
+  const { introduce, page } = systemOf(target).setup
   const inspect = async (
     subject: Pick<TargetFinding, 'what' | 'node'>,
     see: (signal: AbortSignal) => Promise<Seen>,
@@ -119,30 +118,38 @@ async function runTests(
     ])
     // The remaining tests would only repeat that failure.
     if (!findings.every(({ works }) => works)) return findings
-    const { upgrade, nodes, versionCommand } = target
-    const ofCommands = await Promise.all([
-      ...(inspections?.(target) ?? []).map(({ key, see }) => inspect({ what: key }, signal => see(access, signal))),
-      ...(target.dataDirectories ? [inspect({ what: 'dataDirectories' }, () => inspectDataDisks(access))] : []),
-      ...(versionCommand === undefined
-        ? []
-        : dataNodesOf(nodes).map(({ name: node }) =>
-            inspect({ what: 'versionCommand', node }, signal => versionOn(node, versionCommand, { access, signal })),
-          )),
-      ...(upgrade && 'command' in upgrade && lackingFor(target, { needs: ['upgrade'] }) === undefined
-        ? nodes
-            .filter(({ role }) => role !== 'proxy')
-            .map(({ name: node }) =>
-              inspect({ what: 'upgrade.version', node }, signal =>
-                versionOf(node, upgrade.version, { access, signal }),
-              ),
-            )
-        : []),
-    ])
+    const waiting = commandTestsOf(target, access).entries()
+    const ofCommands: TargetFinding[] = []
+    await Promise.all(
+      Array.from({ length: commandsAtOnce }, async () => {
+        for (const [index, { see, ...subject }] of waiting) ofCommands[index] = await inspect(subject, see)
+      }),
+    )
     return [...findings, ...ofCommands, await inspect({ what: 'health' }, signal => healthOf(access, browser, signal))]
   } finally {
     await browser.close()
     await access.close()
   }
+}
+
+interface Test extends Pick<TargetFinding, 'what' | 'node'> {
+  see: (signal: AbortSignal) => Promise<Seen>
+}
+
+function commandTestsOf(target: Target, access: Access): Test[] {
+  const { upgrade, nodes, versionCommand, dataDirectories } = target
+  const tests = (systemOf(target).setup.looks?.(target) ?? []).map(({ key, see }): Test => ({
+    what: key,
+    see: signal => see(access, signal),
+  }))
+  if (dataDirectories) tests.push({ what: 'dataDirectories', see: () => inspectDataDisks(access) })
+  if (versionCommand !== undefined)
+    for (const { name: node } of dataNodesOf(nodes))
+      tests.push({ what: 'versionCommand', node, see: signal => versionOn(node, versionCommand, { access, signal }) })
+  if (upgrade && 'command' in upgrade && lackingFor(target, { needs: ['upgrade'] }) === undefined)
+    for (const { name: node } of nodes.filter(({ role }) => role !== 'proxy'))
+      tests.push({ what: 'upgrade.version', node, see: signal => versionOf(node, upgrade.version, { access, signal }) })
+  return tests
 }
 
 /** The error's message, with advice if there is any. */
