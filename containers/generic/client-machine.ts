@@ -37,10 +37,11 @@ export function onClientMachine(
   // SSH passes only the variables that begin with HAYWIRE_.
   const sent = variables.map((name, index) => `HAYWIRE_ENV_${index}="$${name}" `).join('')
   const received = variables.map((name, index) => `export ${name}="$HAYWIRE_ENV_${index}"; `).join('')
-  // Without input, it would announce that it takes another request, and then exit.
-  const once = !readsInput && staysRunning(command) ? 'export HAYWIRE_DONE=; ' : ''
-  const script = (readsInput ? watchers.withInput : watchers.withoutInput) + received + once + command
-  const ssh = `${sent}ssh -F ${quote(loginFile(lab))} root@${lab.address(clients)} ${quote(script)}`
+  const ssh = (watcher: string): string =>
+    `${sent}ssh -F ${quote(loginFile(lab))} root@${lab.address(clients)} ${quote(watcher + received + command)}`
+  const withInput = ssh(watchers.withInput)
+  if (readsInput) return withInput
   // ssh holds the write end of its own input, so that input closes only when ssh dies.
-  return readsInput ? ssh : `: | ${ssh} <>/dev/stdin`
+  const withoutInput = `: | ${ssh(watchers.withoutInput)} <>/dev/stdin`
+  return staysRunning(command) ? `if [ -n "$HAYWIRE_DONE" ]; then ${withInput}; else ${withoutInput}; fi` : withoutInput
 }

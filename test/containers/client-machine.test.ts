@@ -6,7 +6,7 @@ import ssh2 from 'ssh2'
 import { expect, onTestFinished, test } from 'vitest'
 import { onClientMachine } from '../../containers/generic/client-machine.ts'
 import { loginFile } from '../../containers/twin-lab.ts'
-import { runHere, type CommandLimits } from '../../harness/host/commands.ts'
+import { runHere } from '../../harness/host/commands.ts'
 import { readIfThere } from '../../harness/host/read-file.ts'
 import { startSshServer } from '../harness/access/ssh/ssh-server.ts'
 import { temporaryFolder } from '../reports/literal.ts'
@@ -22,9 +22,8 @@ async function clientMachine() {
   writeFileSync(join(dir, 'id'), ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 }).private, { mode: 0o600 })
   const settings = ['StrictHostKeyChecking no', 'UserKnownHostsFile /dev/null', 'LogLevel ERROR', 'IdentitiesOnly yes']
   writeFileSync(loginFile({ dir }), [`Port ${server.to.port}`, `IdentityFile ${dir}/id`, ...settings].join('\n'))
-  const run = (command: string, limits: Partial<CommandLimits> = {}) => {
-    const how = { variables: [], readsInput: limits.pipes !== undefined }
-    const line = onClientMachine({ dir, address: () => server.to.host }, command, how)
+  const run = (command: string, limits = {}, readsInput = 'pipes' in limits) => {
+    const line = onClientMachine({ dir, address: () => server.to.host }, command, { variables: [], readsInput })
     return runHere(line, { env: {}, folder: dir, limitMs, ...limits })
   }
   return { dir, run }
@@ -38,9 +37,15 @@ test('a command has an empty input, and returns its own output and exit code', a
   })
 })
 
-test('a command that could stay running is told that no further request will come', async () => {
+test('a command that can stay running gets its further requests, and does not wait if there are none', async () => {
   const { run } = await clientMachine()
-  expect(await run('echo "[${HAYWIRE_DONE-unset}]"')).toMatchObject({ code: 0, printed: '[]' })
+  const command = ': "$HAYWIRE_DONE"; read -r line; echo "[$line]"'
+  expect(await run(command)).toMatchObject({ code: 0, printed: '[]' })
+
+  const pipes = { input: new PassThrough(), output: new PassThrough() }
+  pipes.input.write('next\n')
+  expect((await run(command, { pipes, env: { HAYWIRE_DONE: 'done' } }, false)).code).toBe(0)
+  expect(String(pipes.output.read())).toBe('[next]\n')
 })
 
 test('a command is the login shell, so it can signal itself', async () => {
