@@ -12,15 +12,17 @@ const mostErrorLines = 100
 export class ClientSession {
   /** Never rejects. `printed` is the error output that nobody has taken. */
   readonly ended: Promise<CommandExit>
-  isOver = false
+  #isOver = false
   readonly #input = new PassThrough()
   readonly #lines: AsyncIterator<string, undefined>
   readonly #over = new AbortController()
   #errorLines: string[] = []
+  #unreadLines = 0
 
   constructor(client: ClientSettings, command: string, env: Record<string, string>) {
     const [output, errors] = [new PassThrough(), new PassThrough()]
-    this.#lines = createInterface(output)[Symbol.asyncIterator]()
+    const lines = createInterface(output).on('line', () => (this.#unreadLines += 1))
+    this.#lines = lines[Symbol.asyncIterator]()
     const errorLines = createInterface(errors).on('line', line => {
       if (!takeMemo(client.onThisHost, line)) this.#errorLines = [...this.#errorLines.slice(-mostErrorLines), line]
     })
@@ -28,7 +30,7 @@ export class ClientSession {
     this.ended = runAsClient(client, command, { env, limitMs: Infinity, signal: this.#over.signal, pipes })
       .catch((error: unknown): CommandExit => ({ code: null, stdout: '', printed: '', cutShort: textOf(error) }))
       .then(async exit => {
-        this.isOver = true
+        this.#isOver = true
         output.end()
         await new Promise(closed => errorLines.once('close', closed) && errors.end())
         return { ...exit, printed: this.takeErrors() }
@@ -41,7 +43,14 @@ export class ClientSession {
 
   /** Undefined if the command has ended. */
   async nextLine(): Promise<string | undefined> {
-    return (await this.#lines.next()).value
+    const { value } = await this.#lines.next()
+    this.#unreadLines -= 1
+    return value
+  }
+
+  /** Output that nobody has asked for would be taken as the answer to the next request. */
+  get isReady(): boolean {
+    return !this.#isOver && this.#unreadLines === 0
   }
 
   takeErrors(): string {

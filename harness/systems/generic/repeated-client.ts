@@ -104,7 +104,7 @@ export class RepeatedClient {
   /** One that has not learnt of a new primary or address would send its requests to the old one first. */
   #take(startedWith: string): ClientSession | undefined {
     for (const one of this.#waiting)
-      if (one.session.isOver || one.startedWith !== startedWith) void this.#remove(one).end()
+      if (!one.session.isReady || one.startedWith !== startedWith) void this.#remove(one).end()
     const latest = this.#waiting.at(-1)
     return latest && this.#remove(latest)
   }

@@ -40,6 +40,12 @@ test('exit code 0 acknowledges only the first request', async () => {
   expect(await ask('exit 0')).toMatchObject({ code: null, cutShort: 'it exited without `$HAYWIRE_DONE`' })
 })
 
+test('a second acknowledgement does not count for the next request', async () => {
+  const ask = clientOf()
+  expect((await ask('printf "%s\\n" "$HAYWIRE_DONE" "$HAYWIRE_DONE"')).code).toBe(0)
+  expect((await ask('exit 3')).code).toBe(3)
+})
+
 test('a request that hangs delays no other, and is killed with children that ignore SIGTERM', async () => {
   const ask = clientOf()
   const child = (await ask(`trap '' TERM; sleep 60 & echo $!`)).stdout.trim()
