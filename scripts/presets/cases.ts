@@ -12,7 +12,7 @@ export type Version = (typeof versions)[number]
 const origin = z.strictObject({
   debian: z.string().default('bookworm'),
   conda: z.array(z.string()).default([]),
-  /** installed beside those of `conda`, which must include nodejs */
+  /** installed beside those of `conda` */
   npm: z.array(z.string()).default([]),
   /** for the Dockerfile */
   args: z.record(z.string(), z.string()).default({}),

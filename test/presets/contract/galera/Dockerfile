@@ -8,6 +8,8 @@ RUN rm -rf /var/lib/mysql /var/lib/mariadb && install -d -o mysql -g mysql /var/
  && sed -i -E '/^(bind-address|datadir|user)\b/d' /etc/mysql/mariadb.conf.d/50-server.cnf \
  && printf '%s\n' '[mariadbd]' host-cache-size=0 skip-name-resolve datadir=/var/lib/mysql \
       > /etc/mysql/mariadb.conf.d/05-skipcache.cnf
+ARG ADDED_PACKAGE
+RUN [ -z "$ADDED_PACKAGE" ] || apt-get install -y --no-install-recommends "$ADDED_PACKAGE"
 ENV LANG=C.UTF-8
 COPY docker-entrypoint.sh /usr/local/bin/
 VOLUME /var/lib/mysql

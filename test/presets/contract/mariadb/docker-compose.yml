@@ -5,6 +5,13 @@ x-node: &node
   environment: { MARIADB_ROOT_PASSWORD: example }
   # After a power loss, keepalived would take its old PID file for a running instance.
   tmpfs: [/run]
+  entrypoint:
+    - sh
+    - -ec
+    - |
+      install -d -o mysql -g mysql /run/mysqld
+      keepalived --dont-fork --log-console &
+      exec docker-entrypoint.sh "$$0" "$$@"
   cap_add: [NET_ADMIN, NET_RAW]
   volumes: ['./keepalived.conf:/etc/keepalived/keepalived.conf:ro']
 

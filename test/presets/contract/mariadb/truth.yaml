@@ -1,6 +1,6 @@
 versions:
-  oldest: { debian: bookworm }
-  newest: { debian: testing }
+  oldest: { debian: bookworm, args: { ADDED_PACKAGE: keepalived } }
+  newest: { debian: testing, args: { ADDED_PACKAGE: keepalived } }
 printVersion: [mariadbd, --version]
 needsOwnImage: its nodes also run keepalived, which the official image lacks
 runs:

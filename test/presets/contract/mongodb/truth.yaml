@@ -1,4 +1,6 @@
 versions:
+  # Up to 2.6, mongosh has Node 20, as trixie does.
+  oldest: { debian: trixie, conda: [mongodb=5.0], npm: [mongosh@2.6.0] }
   newest: { conda: [mongodb=8.3, nodejs=24], npm: [mongosh@2.12.0] }
 printVersion: [env, GLIBC_TUNABLES=glibc.pthread.rseq=1, mongod, --version]
 runs:

@@ -1,4 +1,5 @@
 versions:
+  oldest: { debian: trixie }
   newest: { debian: testing }
 printVersion: [valkey-server, --version]
 runs:
