@@ -1,6 +1,7 @@
 // Runs a user's command on the test host. If it hangs or prints too much, it is killed with all its children.
 import type { Readable, Writable } from 'node:stream'
 import { gistOf } from '../text/gist.ts'
+import { killIfOrphaned } from './orphans.ts'
 import { startGroup } from './process-group.ts'
 import { limited } from '../time/deadline.ts'
 
@@ -37,13 +38,22 @@ interface RunningCommand {
   kill(): void
 }
 
+interface RunHereOptions extends CommandLimits {
+  env: NodeJS.ProcessEnv
+  folder: string
+  isClient?: boolean
+  /** A client is killed if Haywire dies, unless it changes the cluster and so should not be left half done. */
+  isAction?: boolean | undefined
+}
+
 /** Runs `command` with `sh`. Pass data in `env`, never in the command's text. A client gets no proxy. */
 export async function runHere(
   command: string,
-  { env, folder, isClient, ...limits }: CommandLimits & { env: NodeJS.ProcessEnv; folder: string; isClient?: boolean },
+  { env, folder, isClient, isAction, ...limits }: RunHereOptions,
 ): Promise<CommandExit> {
   const group = startGroup(['sh', '-c', command], { env, folder, isClient, keepsInput: limits.pipes !== undefined })
   const { child } = group
+  if (isClient && !isAction) killIfOrphaned(child)
   const write = (input: Buffer): void => void child.stdin?.write(input)
   return untilExit(
     { events: child, stdout: child.stdout, stderr: child.stderr, write, kill: () => group.end() },

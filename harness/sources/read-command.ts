@@ -99,7 +99,7 @@ export async function readOnThisHost(
   { clientCommand = '', exitCode }: Source,
   place: Place,
   target: SourceTarget,
-  { signal, limitS }: ReadLimits,
+  { signal, limitS, isAction }: ReadLimits,
 ): Promise<Output> {
   const { code, stdout, printed, cutShort } = await runHere(clientCommand, {
     env: forTestHost(
@@ -108,6 +108,7 @@ export async function readOnThisHost(
     ),
     folder: folderOf(target),
     isClient: true,
+    isAction,
     limitMs: limitS * 1000,
     characters: mostCharacters,
     signal,
