@@ -50,6 +50,13 @@ test.each<[string, Partial<Case>, string, string?]>([
   expect(result).toMatchObject({ 'no-split-brain': expect.stringContaining('all that Haywire knows') })
 })
 
+test('claims that the target forbids fail without advice on how to settle them', async () => {
+  expect(await resultOf({ ...stale, client: 'finds-the-primary', limits: { leaderOverlap: 0 } })).toMatchObject({
+    verdict: 'fail',
+    'no-split-brain': expect.stringMatching(/all that Haywire knows(?!.*To settle it)/),
+  })
+})
+
 test('a claim that begins after the recovery is not stale', async () => {
   const defect = { kind: 'second-primary', phase: 'recovered', afterMs: 8000, lengthMs: 8000 } as const
   expect(await resultOf({ topology: 'witness', defect })).toMatchObject({

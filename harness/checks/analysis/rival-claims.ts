@@ -160,7 +160,8 @@ function otherCauseOfCommits(
   const kept = serviceKeptBy(view, rivals.old, rivals)
   if (kept !== undefined && (areStored || reads.length === 0))
     return { kind: 'only-claims', why: `${rivals.old} may have acknowledged its writes as the primary of ${kept}` }
-  const why = 'writes to both were acknowledged, but none was lost, so `write` may have found the primary by itself'
+  const why =
+    'writes to both were acknowledged, and all of those were kept, so `write` may have found the primary by itself'
   return areStored ? { kind: 'only-claims', why, edit: aimingEdit } : undefined
 }
 

@@ -19,11 +19,12 @@ export function describeRivals(view: ScenarioView, claim: JudgedClaim, claimed: 
     case 'one-commits':
       return `${claimed}. Only one of them acknowledged writes at a time, but ${sayRequirement(view, claim)}`
     case 'only-claims': {
-      const limit = fault && mayKeepClaim(view) ? 'state `limits.leaderOverlap` (`0s` forbids any overlap)' : undefined
-      const edits = [ability.edit, limit].flatMap(edit => edit ?? []).join(', or ')
-      const rule = limit && claim.result === 'split-brain' ? ', and a pair has no majority to stop one of them' : ''
-      const advice = edits && `. To settle it, ${edits}`
-      return `${claimed}${rule}. These claims are all that Haywire knows: ${ability.why}${advice}`
+      const known = `These claims are all that Haywire knows: ${ability.why}`
+      // No write could excuse this overlap, so there is nothing to settle.
+      if (!fault || !mayKeepClaim(view)) return `${claimed}. ${known}`
+      const edits = [ability.edit ?? [], 'state `limits.leaderOverlap` (`0s` forbids any overlap)'].flat().join(', or ')
+      const rule = claim.result === 'split-brain' ? ', and a pair has no majority to stop one of them' : ''
+      return `${claimed}${rule}. ${known}. To settle it, ${edits}`
     }
   }
 }
