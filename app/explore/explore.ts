@@ -21,7 +21,7 @@ import type { OpenTarget } from '../targets/open-target.ts'
 import { choose } from './choose.ts'
 import { kindsFor, type KindName } from './kinds.ts'
 import { Exploration, isKnown } from './exploration.ts'
-import { earliestFirst, failuresOf, type Failed } from './failures.ts'
+import { earliestFirst, failuresOf, faultStartsIn, type Failed } from './failures.ts'
 import { scenarioFile } from './scenario-file.ts'
 import { saySequence, sequences, type Sequence } from './sequence.ts'
 import { shrink } from './shrink.ts'
@@ -90,12 +90,14 @@ export async function tryAll(exploring: Exploring): Promise<void> {
   const { mayLose } = target.described
   while (performance.now() < untilMs && !interrupts.interrupted.aborted) {
     const turn = record.kept.tried.length
-    const sequence = await choose({ record, possible, all, mayLose })
-    if (!sequence) continue
+    const planned = await choose({ record, possible, all, mayLose })
+    if (!planned) continue
     const name = `${record.kept.seed}-${turn + 1}`
-    screen.say(`${turn + 1}: ${saySequence(sequence)}`)
-    const played = await player.play(name, sequence)
-    const { failures, ...tried } = played
+    screen.say(`${turn + 1}: ${saySequence(planned)}`)
+    const played = await player.play(name, planned)
+    const { failures, injected, ...tried } = played
+    // A run ends at a failure. The faults after that are neither tested nor its cause.
+    const sequence = injected ? planned.slice(0, injected) : planned
     record.add({ sequence, ...tried, failed: checksOf(failures) })
     if (failures.length === 0)
       screen.say(played.verdict === 'pass' ? 'passed' : `inconclusive: ${oneLine(played.why.split('\n')[0] ?? '')}`)
@@ -171,7 +173,12 @@ async function shrinkToScenario(
   if (shortest.stopped !== undefined) throw shortest.stopped
 }
 
-type Played = Pick<ScenarioResult, 'verdict' | 'why'> & { failures: Failed[]; run?: string }
+interface Played extends Pick<ScenarioResult, 'verdict' | 'why'> {
+  failures: Failed[]
+  /** how many faults were requested; 0 unless it failed */
+  injected?: number
+  run?: string
+}
 
 const checksOf = (failures: Failed[]): string[] => failures.map(({ check }) => check)
 
@@ -225,12 +232,13 @@ class Player {
     // A run-wide check can fail although the scenario passed.
     const { verdict, why } = ended.verdict === 'pass' ? { ...result, why: sayReasons(result.reasons) } : ended
     const failed = failuresOf({ verdict, why, failures: [...ended.failures, ...failuresIn(result.runChecks)] })
-    const failures = failed.length > 0 ? earliestFirst(failed, readHistory(join(runDir, 'history.jsonl'))) : failed
+    const history = failed.length > 0 ? readHistory(join(runDir, 'history.jsonl')) : []
     if (verdict === 'pass') for (const path of [runDir, file]) rmSync(path, { recursive: true, force: true })
     return {
       verdict,
       why,
-      failures,
+      failures: earliestFirst(failed, history),
+      injected: faultStartsIn(history).length,
       ...(verdict === 'pass' ? {} : { run: relative(out, runDir) }),
     }
   }

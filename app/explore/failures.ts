@@ -25,10 +25,15 @@ export function earliestFirst(failures: Failed[], history: readonly HistoryEvent
     ),
   )
   const brokeAt = ({ check }: Failed): number => since.get(check) ?? Infinity
-  const begins = history
-    .flatMap(event => (event.type === 'fault' && event.phase === 'requested' ? [event.t] : []))
-    .filter((t, index, all) => t - (all[index - 1] ?? -Infinity) > togetherMs)
+  const begins = faultStartsIn(history)
   return failures
     .toSorted((a, b) => brokeAt(a) - brokeAt(b))
     .map(failure => ({ ...failure, begun: begins.filter(t => t <= brokeAt(failure)).length }))
+}
+
+/** When each fault of the sequence was requested. */
+export function faultStartsIn(history: readonly HistoryEvent[]): number[] {
+  return history
+    .flatMap(event => (event.type === 'fault' && event.phase === 'requested' ? [event.t] : []))
+    .filter((t, index, all) => t - (all[index - 1] ?? -Infinity) > togetherMs)
 }

@@ -11,7 +11,15 @@ import { pair } from '../../harness/systems/generic/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
 /** `breaks` returns the checks that a sequence fails; without any, the run is inconclusive. */
-async function explored({ turns, breaks = () => [], possible = kindsFor(pair), known = [], before = [], seed = 3 }) {
+async function explored({
+  turns,
+  breaks = () => [],
+  possible = kindsFor(pair),
+  known = [],
+  before = [],
+  seed = 3,
+  injected,
+}) {
   const out = mkdtempSync(join(tmpdir(), 'haywire-explore-'))
   onTestFinished(() => rmSync(out, { recursive: true }))
   const record = new Exploration(out, seed)
@@ -22,7 +30,7 @@ async function explored({ turns, breaks = () => [], possible = kindsFor(pair), k
     if (name === `${seed}-${turns}`) interrupt.abort()
     const checks = breaks(sequence)
     const failures = (checks ?? []).map(check => ({ check, why: `${check} broke` }))
-    return { verdict: failures.length > 0 ? 'fail' : checks ? 'pass' : 'inconclusive', why: '', failures }
+    return { verdict: failures.length > 0 ? 'fail' : checks ? 'pass' : 'inconclusive', why: '', failures, injected }
   }
   await tryAll({
     target: { name: 'pair', system: pair.system, described: pair, up: () => Promise.reject(new Error('none')) },
@@ -142,4 +150,12 @@ test('two checks that failed together are each shrunk to their own faults', asyn
     ['holders', ['isolation']],
     ['records', ['isolation', 'power-off']],
   ])
+})
+
+test('faults that a failed run never reached are not tested, and are not kept as its cause', async () => {
+  const possible = ['power-off', 'isolation']
+  const [first] = (await explored({ turns: 1, possible })).tried[0].sequence
+  const breaks = sequence => (sequence.length === 4 ? ['a'] : [])
+  const { tried, found } = await explored({ turns: 1, possible, breaks, injected: 1 })
+  expect([tried[0].sequence, found[0].sequence]).toEqual([[first], [first]])
 })
