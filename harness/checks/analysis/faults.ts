@@ -2,6 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { effects, type Dropped, type Effect, type FaultPhase } from '../../history/history.ts'
+import type { StopEnding } from '../../history/schema/fault.ts'
 import { evidenceOf, memoized } from './evidence.ts'
 import { droppedInOldHistory, healMsInOldHistory } from './old-faults.ts'
 import { storedId } from '../../history/stored-ids.ts'
@@ -25,7 +26,7 @@ export interface FaultTimeline {
   cutShort?: true
   /** the part of a graceful stop that the container engine's default timeout would have cut off */
   extraTime?: { from: number; to: number }
-  /** a graceful stop that reached the server, which had not exited after this long and was killed */
+  /** a graceful stop that was killed after this long, and may have hung */
   killedAfterMs?: number
   /** a person injected it */
   byHand?: true
@@ -74,8 +75,7 @@ export const leasesOf = memoized((view): FaultTimeline[] => {
       const to = t - tookMs + stop.waitedMs
       timeline.extraTime = { from: to - stop.extraMs, to }
     }
-    // In a pod, that looks the same as a PID 1 that never passes the signal on.
-    if (stop?.killed === 'timeout' && stop.of !== 'pod') timeline.killedAfterMs = stop.waitedMs
+    if (stop && mayHaveHung(stop)) timeline.killedAfterMs = stop.waitedMs
     timeline.phases[phase] ??= t
     faults.set(id, timeline)
   }
@@ -88,6 +88,11 @@ export const leasesOf = memoized((view): FaultTimeline[] => {
   }
   return all.flatMap(fault => [fault, ...onDependents(view, fault)])
 })
+
+/** A pod does not show whether its PID 1 ignores the signal. A timeout below `docker stop`'s asks for a kill. */
+function mayHaveHung({ of, killed, waitedMs }: StopEnding): boolean {
+  return killed === 'timeout' && of !== 'pod' && waitedMs >= 10_000
+}
 
 /** Such a lease spans a whole rolling upgrade. It acts only at its heal, if the node has not been rolled back by then. */
 function rollbackBy({ healing, ...lease }: FaultTimeline, all: FaultTimeline[]): FaultTimeline[] {

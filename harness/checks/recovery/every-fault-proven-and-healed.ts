@@ -76,9 +76,7 @@ function problemsOf({ phases, killedAfterMs }: FaultTimeline): string[] {
       : []
   })
   const killed =
-    killedAfterMs === undefined
-      ? []
-      : [`it was no graceful stop, because it ended in a kill after ${sayMs(killedAfterMs)}`]
+    killedAfterMs === undefined ? [] : [`the stop was not graceful, but ended in a kill after ${sayMs(killedAfterMs)}`]
   return [...absent, ...disordered, ...killed]
 }
 

@@ -44,6 +44,8 @@ test.for<[string, StopEnding, number, number, string]>([
 test.for<[StopEnding, string]>([
   [killed, 'unknown'],
   [{ ...killed, of: 'unit' }, 'unknown'],
+  [{ ...killed, waitedMs: 10_000 }, 'unknown'],
+  [{ ...killed, waitedMs: 2000 }, 'pass'],
   [{ ...killed, of: 'pod' }, 'pass'],
   [{ ...killed, killed: 'signal-ignored' }, 'pass'],
   [{ of: 'container', waitedMs: 15_000, extraMs: 5000 }, 'pass'],
