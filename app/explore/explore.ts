@@ -97,7 +97,7 @@ export async function tryAll(exploring: Exploring): Promise<void> {
     const played = await player.play(name, planned)
     const { failures, injected, ...tried } = played
     // A run ends at a failure. The faults after that are neither tested nor its cause.
-    const sequence = injected ? planned.slice(0, injected) : planned
+    const sequence = planned.slice(0, Math.max(1, injected ?? Infinity))
     record.add({ sequence, ...tried, failed: checksOf(failures) })
     if (failures.length === 0)
       screen.say(played.verdict === 'pass' ? 'passed' : `inconclusive: ${oneLine(played.why.split('\n')[0] ?? '')}`)
@@ -175,7 +175,7 @@ async function shrinkToScenario(
 
 interface Played extends Pick<ScenarioResult, 'verdict' | 'why'> {
   failures: Failed[]
-  /** how many faults were requested; 0 unless it failed */
+  /** how many faults were requested, if it failed */
   injected?: number
   run?: string
 }
@@ -238,7 +238,7 @@ class Player {
       verdict,
       why,
       failures: earliestFirst(failed, history),
-      injected: faultStartsIn(history).length,
+      ...(failed.length > 0 && { injected: faultStartsIn(history).length }),
       ...(verdict === 'pass' ? {} : { run: relative(out, runDir) }),
     }
   }
