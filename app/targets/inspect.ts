@@ -47,7 +47,7 @@ type Seen = string | (Pick<Required<TargetFinding>, 'programs'> & Pick<TargetFin
 /** A user's commands have timeouts of their own, which say more, so their limit only ends a test that is stuck. */
 const limitsMs = { access: 40_000, commands: 300_000 }
 const ofAccess = new Set(['console', 'root', 'power', 'pages', 'client'])
-/** Costly commands would slow each other down until they time out. With two, one that hangs does not hold up the rest. */
+/** Costly commands would make each other time out. With two, one that hangs does not hold up the rest. */
 const commandsAtOnce = 2
 
 interface InspectOptions {

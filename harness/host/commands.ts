@@ -42,7 +42,7 @@ interface RunHereOptions extends CommandLimits {
   env: NodeJS.ProcessEnv
   folder: string
   isClient?: boolean
-  /** A client is killed if Haywire dies, unless it changes the cluster and so should not be left half done. */
+  /** A client is killed if Haywire dies, unless it is an action such as a `do` step, which should finish. */
   isAction?: boolean | undefined
 }
 

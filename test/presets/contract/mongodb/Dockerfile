@@ -5,7 +5,8 @@ RUN groupadd --system --gid 999 mongodb && useradd --system --uid 999 --gid mong
  && apt-get update && apt-get install -y --no-install-recommends gosu jq procps \
  && install -d -o mongodb -g mongodb /data/db /data/configdb
 # The official mongosh is one program, with Node built in. conda-forge cannot install Node 20 beside MongoDB 5.
-RUN [ -e /opt/conda/bin/node ] || { apt-get install -y --no-install-recommends nodejs && mv /usr/bin/node /opt/conda/bin/; }
+RUN [ -e /opt/conda/bin/node ] \
+ || { apt-get install -y --no-install-recommends nodejs && mv /usr/bin/node /opt/conda/bin/; }
 RUN ln -s /opt/conda/bin/mongod /opt/conda/bin/mongosh /usr/bin/ \
  && sed -i --follow-symlinks '1c #!/opt/conda/bin/node' /usr/bin/mongosh
 COPY docker-entrypoint.sh /usr/local/bin/
