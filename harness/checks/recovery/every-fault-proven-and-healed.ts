@@ -76,7 +76,11 @@ function problemsOf({ phases, killedAfterMs }: FaultTimeline): string[] {
       : []
   })
   const killed =
-    killedAfterMs === undefined ? [] : [`the stop was not graceful, but ended in a kill after ${sayMs(killedAfterMs)}`]
+    killedAfterMs === undefined
+      ? []
+      : [
+          `the stop was not graceful, but ended in a kill after ${sayMs(killedAfterMs)} (the report says what to change)`,
+        ]
   return [...absent, ...disordered, ...killed]
 }
 
