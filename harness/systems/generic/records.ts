@@ -76,12 +76,27 @@ export class CommandWriter implements Writer {
 
   async unlistedTrialWrites(prefix: string, signal: AbortSignal): Promise<string[]> {
     const { read, write = '' } = this.#commands
-    if (read === undefined) return []
     // A command that stays running reads its later requests in another way, so one of those is tried.
-    if (staysRunning(write)) await this.create(`${prefix}first`)
+    if (staysRunning(write)) await this.#startRunning(write, prefix)
+    if (read === undefined) return []
     const names = await unlistedTrialWrites(this, staysRunning(write) ? `${prefix}next-` : prefix, signal)
     if (names.length > 0) this.#unlisted.set(prefix, names)
     return names
+  }
+
+  /** Output that is not flushed arrives only when the command exits, so it would look like an outage. */
+  async #startRunning(write: string, prefix: string): Promise<void> {
+    const hangs = async (name: string): Promise<boolean> => {
+      const answer = await this.create(prefix + name)
+      return answer.phase === 'info' && answer.error === 'timeout'
+    }
+    if (!(await hangs('first'))) return
+    const env = { HAYWIRE_NAME: `${prefix}single`, HAYWIRE_CONTENT: 'Haywire' }
+    if ((await this.#run(write, env, { limitMs: writeMs })).code === 0 && (await hangs('second')))
+      throw new Error(
+        '`write` works for a single request, but does not print `$HAYWIRE_DONE` while it stays running. ' +
+          'Flush its output after that line',
+      )
   }
 
   sayLastRead(key = 'read'): string {

@@ -27,6 +27,7 @@ const mostWaiting = 2
 const waitsMs = 3000
 /** For the rest of its error output. */
 const exitMs = 1000
+const exitedEarly = 'it exited 0 without `$HAYWIRE_DONE`; after a success, it must wait for the next request'
 
 export function staysRunning(command: string): boolean {
   return /\bHAYWIRE_DONE\b/.test(command)
@@ -81,7 +82,7 @@ export class RepeatedClient {
     clearTimeout(late)
     const printed = `${stdout}\n${ended.printed}`.trim()
     // It may have been about to exit when the request was sent, so its exit code says nothing about that one.
-    if (code === 0 && running) return { code: null, stdout, printed, cutShort: 'it exited without `$HAYWIRE_DONE`' }
+    if (code === 0 && running) return { code: null, stdout, printed, cutShort: exitedEarly }
     if (code !== undefined) return { code, stdout, printed }
     if (cutShort !== undefined) return { code: null, stdout, printed, cutShort }
     return { ...ended, code: null, stdout, printed, cutShort: ended.cutShort ?? 'it was killed' }

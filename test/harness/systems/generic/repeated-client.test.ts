@@ -2,7 +2,7 @@
 import { existsSync, mkdtempDisposableSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { CommandExit } from '../../../../harness/host/commands.ts'
 import { CommandWriter } from '../../../../harness/systems/generic/records.ts'
 import { RepeatedClient } from '../../../../harness/systems/generic/repeated-client.ts'
@@ -37,7 +37,7 @@ test('exit code 0 acknowledges only the first request', async () => {
   const ask = clientOf()
   expect((await ask('exit 0')).code).toBe(0)
   await ask(':')
-  expect(await ask('exit 0')).toMatchObject({ code: null, cutShort: 'it exited without `$HAYWIRE_DONE`' })
+  expect(await ask('exit 0')).toMatchObject({ code: null, cutShort: expect.stringContaining('exited 0 without') })
 })
 
 test('a second acknowledgement does not count for the next request', async () => {
@@ -77,6 +77,17 @@ test('a write that ignores the names of its later requests is found before the f
   const writer = new CommandWriter({ onThisHost: { folder: folder.path, write, read: 'ls' } })
   onTestFinished(() => writer.close())
   expect(await writer.unlistedTrialWrites('hw-', untilEnd())).toContain('hw-next-try-1')
+})
+
+test('a write that does not flush is refused before the first fault, but one that never works is left to the checks', async () => {
+  const trial = write => {
+    const writer = new CommandWriter({ onThisHost: { folder: tmpdir(), write } })
+    onTestFinished(() => writer.close())
+    vi.spyOn(writer, 'create').mockResolvedValue({ phase: 'info', error: 'timeout' })
+    return writer.unlistedTrialWrites('hw-', untilEnd())
+  }
+  await expect(trial('said=$(echo "$HAYWIRE_DONE"; cat); echo "$said"')).rejects.toThrow('Flush its output')
+  expect(await trial('false "$HAYWIRE_DONE"')).toEqual([])
 })
 
 test('endless output ends it', async () => {
