@@ -96,7 +96,10 @@ async function readContent({ target }: Access<GenericTarget>, signal: AbortSigna
 function listing(test: Test): Test {
   return (access, signal) =>
     afterSetup(timed(test))(access, signal).catch((cause: unknown) => {
-      throw new Error(`${messageOf(cause)}\nIt must exit 0 even if there are no records.`, { cause })
+      const advice = messageOf(cause).endsWith('failed: timeout')
+        ? 'It must exit, and a process that it leaves in the background must redirect its output.'
+        : 'It must exit 0 even if there are no records.'
+      throw new Error(`${messageOf(cause)}\n${advice}`, { cause })
     })
 }
 

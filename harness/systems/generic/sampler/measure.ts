@@ -1,6 +1,7 @@
 // Runs one of the user's commands repeatedly on the healthy cluster, to learn its cost and whether it can be trusted.
 import { quote, type Access, type Shell } from '../../../access.ts'
 import { userShellOn } from '../../../own-commands.ts'
+import { timedOut } from '../../../text/no-answer.ts'
 import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import { sayMs } from '../../../time/duration.ts'
 import { mostCharacters } from '../../../sources/output.ts'
@@ -12,6 +13,7 @@ import { mostTimeoutMs, type Cost } from './pace.ts'
 import { runAsClient } from '../client-command.ts'
 
 export interface Measurement extends RepeatedCommand, Cost {
+  /** without those that timed out */
   runs: number
   /** every run exited 0 */
   succeeds: boolean
@@ -50,7 +52,7 @@ export async function measureCommand(
   const problem = problemIn(runs, asked, absent)
   return {
     ...asked,
-    runs: runs.length,
+    runs: runs.filter(({ code }) => code !== timedOut).length,
     succeeds: runs.every(({ code }) => code === 0),
     cpuMs: mean('cpuMs'),
     tookMs: mean('tookMs'),
