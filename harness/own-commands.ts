@@ -1,5 +1,6 @@
 // Runs a user's command for a node: on the node itself (as root if possible), or on the test host.
 import { AccessError, quote, type Access, type Shell } from './access.ts'
+import type { FaultContext } from './fault.ts'
 import { runHere, sayEnded } from './host/commands.ts'
 import {
   addressOf,
@@ -13,6 +14,8 @@ import {
   type Target,
   type TargetNode,
 } from './target/target.ts'
+import { asAction, untilEnded } from './running-actions.ts'
+import type { Purpose } from './source-result.ts'
 import { readSecret } from './host/read-secret.ts'
 import { withSecretRead } from './host/kubernetes-secrets.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
@@ -25,6 +28,12 @@ export const addressVariable = /\bHAYWIRE_(?:\w*ADDRESS|ADDRESSES|ENDPOINTS|SERV
 /** Long enough to stop a database gracefully, or to start one that has to recover. */
 export const actionLimitMs = 180_000
 
+interface RunOptions extends Pick<Purpose, 'lease'> {
+  access: Access
+  signal: AbortSignal
+  limitMs?: number
+}
+
 /**
  * Returns the end of the command's output, or rejects with it unless the command exits 0. It does not wait for
  * background processes. `called` is the command's key in the target file.
@@ -33,7 +42,7 @@ export async function runFor(
   node: string,
   called: string,
   command: OwnCommand,
-  { access, signal, limitMs = actionLimitMs }: { access: Access; signal: AbortSignal; limitMs?: number },
+  { access, signal, limitMs = actionLimitMs, lease }: RunOptions,
 ): Promise<string> {
   const known = nodeOf(access.target, node)
   if (typeof command !== 'string') {
@@ -48,8 +57,9 @@ export async function runFor(
     const { rest, where } = failedLineIn(ended.printed)
     throw new Error(`\`${called}\` for ${node}${where}: ${withoutSecrets(sayEnded({ ...ended, printed: rest }))}`)
   }
+  const run = asAction(`sh -c ${quote(stoppingAtFailure(command, { namesLine: true }))}`, lease)
   const { code, stdout } = await userShellOn(access, node).run(
-    `said=$(mktemp -d); sh -c ${quote(stoppingAtFailure(command, { namesLine: true }))} </dev/null >"$said/out" 2>"$said/errors"; code=$?
+    `said=$(mktemp -d); ${run} </dev/null >"$said/out" 2>"$said/errors"; code=$?
 [ $code = 0 ] || cat "$said/errors" >>"$said/out"
 tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
     { signal, evidence: { name: called }, timeoutMs: limitMs },
@@ -57,6 +67,13 @@ tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
   if (code === 0) return unlessDeclined(`\`${called}\` on ${node}`, stdout)
   const { rest, where } = failedLineIn(stdout)
   throw new Error(`\`${called}\` on ${node} exited with ${code}${where}: ${withoutSecrets(rest.trim() || command)}`)
+}
+
+/** For a heal: waits for the commands of an interrupted fault that still run on a node with a shell. */
+export async function untilActionsEnd(node: string, context: FaultContext): Promise<void> {
+  const { access, signal, lease, unproven } = context
+  if (unproven === 'interrupted' && !lacksShell(access.target, node))
+    await shellOn(access, node).run(untilEnded('action', lease), { signal, timeoutMs: actionLimitMs })
 }
 
 /** Some CLIs exit 0 when they are busy. Only the last line counts, because a script may have tried again. */

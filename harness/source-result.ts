@@ -23,6 +23,8 @@ export interface SourceOptions extends Purpose {
 export interface Purpose {
   /** it changes something, so it gets a new session, and may leave processes behind */
   isAction?: boolean | undefined
+  /** it is an action of this fault, whose heal may have to wait for it */
+  lease?: string | undefined
   /** it is an action that ends a fault, and its result is proven separately */
   isHeal?: boolean | undefined
   /** it is an action whose effect a proof will show */

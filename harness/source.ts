@@ -26,10 +26,10 @@ export async function readSource(source: SourceLike, { access, ...options }: Opt
 
 /** Runs it once as an action, and returns the end of its output. Rejects unless it has succeeded. */
 export async function runSource(source: SourceLike, options: Options): Promise<string> {
-  const { access, called, node, primary, variables, signal, limitMs = actionLimitMs } = options
+  const { access, called, node, primary, variables, signal, lease, limitMs = actionLimitMs } = options
   const name = typeof node === 'string' ? node : node?.name
   if (name !== undefined && !primary && !variables && !options.runsOn && isPlainCommand(source, access.target, name))
-    return runFor(name, called, longForm(source).command ?? '', { access, signal, limitMs })
+    return runFor(name, called, longForm(source).command ?? '', { access, signal, limitMs, lease })
   const isHeal = ['start', 'afterBoot', 'undo'].includes(called)
   const { problem, shown, value, output } = await readSource(source, { ...options, limitMs, isAction: true, isHeal })
   const where = name === undefined ? '' : ` on ${options.runsOn ?? name}`

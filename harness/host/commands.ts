@@ -42,7 +42,7 @@ interface RunHereOptions extends CommandLimits {
   env: NodeJS.ProcessEnv
   folder: string
   isClient?: boolean
-  /** A client is killed if Haywire dies, unless it is an action such as a `do` step, which should finish. */
+  /** If Haywire dies, a client is killed at once, but an action such as a `do` step may finish. */
   isAction?: boolean | undefined
 }
 
@@ -53,7 +53,7 @@ export async function runHere(
 ): Promise<CommandExit> {
   const group = startGroup(['sh', '-c', command], { env, folder, isClient, keepsInput: limits.pipes !== undefined })
   const { child } = group
-  if (isClient && !isAction) killIfOrphaned(child)
+  killIfOrphaned(child, isClient && !isAction ? 0 : limits.limitMs)
   const write = (input: Buffer): void => void child.stdin?.write(input)
   return untilExit(
     { events: child, stdout: child.stdout, stderr: child.stderr, write, kill: () => group.end() },

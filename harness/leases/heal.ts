@@ -32,6 +32,7 @@ import { startLostAtBoot } from './lost-at-boot.ts'
 import type { Ownership } from './ownership.ts'
 import { restartServices } from './running-services.ts'
 import { either, limited } from '../time/deadline.ts'
+import { untilOrphansEnd } from '../host/orphans.ts'
 import { isAlive } from '../host/process-identity.ts'
 import type { Target } from '../target/target.ts'
 import type { Writer } from '../workload/workload.ts'
@@ -94,8 +95,10 @@ export async function healOpenLeases(
   { only = () => true, signal }: { only?: (lease: { id: string; fault: Fault }) => boolean; signal?: AbortSignal } = {},
 ): Promise<HealReport> {
   const report: HealReport = { healed: [], left: [] }
-  for (const { id, fault, wasProven } of openLeases(healing.journal.read()).filter(only)) {
+  for (const { id, fault, phase, owner, wasProven } of openLeases(healing.journal.read()).filter(only)) {
     try {
+      // A command that the dead run has left on this host could take effect after the undo.
+      if (phase !== 'proven' && !isAlive(owner)) await untilOrphansEnd(owner, signal)
       const { evidence } = await healLease(
         healing,
         { id, fault, unproven: wasProven ? undefined : 'interrupted' },

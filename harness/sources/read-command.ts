@@ -17,11 +17,12 @@ import {
   countingNone,
   type Strictness,
 } from '../text/strict-script.ts'
+import { asAction } from '../running-actions.ts'
 import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
 import { hasComparison } from '../values/exact-read.ts'
 
-export interface ReadLimits extends Pick<Purpose, 'isAction' | 'isHeal' | 'hasProof'> {
+export interface ReadLimits extends Pick<Purpose, 'isAction' | 'lease' | 'isHeal' | 'hasProof'> {
   signal: AbortSignal
   limitS: number
 }
@@ -30,14 +31,14 @@ export async function readOnNode(
   { command = '', exitCode }: Source,
   place: Place,
   access: Access,
-  { signal, limitS, isAction }: ReadLimits,
+  { signal, limitS, isAction, lease }: ReadLimits,
 ): Promise<Output> {
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => `${name}=${quote(value)}`)
   // An action may have started the user's service, which must not get SIGKILL.
   const run = isAction
-    ? `$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)} </dev/null`
+    ? `${asAction(`$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)}`, lease)} </dev/null`
     : bounded(command, limitS)
   // Pipes, because the disk may be full. stdout and stderr stay apart, and each is limited.
   const reading = `{ { ${run} 3>&-; echo "${mark} $?"; } 2>&1 >&3 | tail -c 4096 >&2; } 3>&1 |

@@ -19,13 +19,14 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
     ...access,
     async readSource(source, options) {
       const { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS } = options
-      const { isAction, isHeal, hasProof, isRole, isValue } = options
+      const { isAction, lease, isHeal, hasProof, isRole, isValue } = options
       const reading = {
         key: called,
         access,
         browser,
         signal,
         isAction,
+        lease,
         isHeal,
         hasProof,
         isValue,

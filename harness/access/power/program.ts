@@ -1,6 +1,7 @@
 // Runs a power driver's program on the test host, and kills it with all its children on a timeout.
 import { AccessError } from '../../access.ts'
 import { sayMs } from '../../time/duration.ts'
+import { killIfOrphaned } from '../../host/orphans.ts'
 import { startGroup } from '../../host/process-group.ts'
 import { limited } from '../../time/deadline.ts'
 
@@ -37,6 +38,7 @@ export function runProgram(
   const started = performance.now()
   return new Promise((resolve, reject) => {
     const { child, end } = startGroup(command, { env, folder: cwd, stdin })
+    killIfOrphaned(child, limitMs)
     const limit = limited(limitMs, signal)
     let stdout = ''
     let stderr = ''

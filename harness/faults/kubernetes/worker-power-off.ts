@@ -11,6 +11,7 @@ import { findWorker, kubeletAnswers, podsOn, type Worker } from '../../kubernete
 import { bootLimitMs, offWithin } from '../../leases/limits.ts'
 import { isPod, isSwitchedByHand, kubernetesOf, plannedWorkerOf, type Target } from '../../target/target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
+import { untilCarriedOut } from '../node/interrupted-power-off.ts'
 import { requireRestorable, proofOf } from '../on-node.ts'
 import { awaitReturn, prepared, runningPod, type OnCluster } from './pods.ts'
 import { asHazard, isOwnAddress, ownWorker } from './refusals.ts'
@@ -109,14 +110,14 @@ const ofWorker: Stages = {
     return { proven: true, evidence: `${worker} is off` }
   },
 
-  async heal({ worker }, _node, { access, signal }) {
+  async heal({ worker }, node, context) {
     if (worker === undefined) return
-    await workerPower(access, worker)
-      .on(signal)
-      .catch((error: unknown) => {
-        // The proof then waits until the worker is either on or removed.
-        if (!mayBeReplaced(access)) throw error
-      })
+    const power = workerPower(context.access, worker)
+    await untilCarriedOut(power, node, context)
+    await power.on(context.signal).catch((error: unknown) => {
+      // The proof then waits until the worker is either on or removed.
+      if (!mayBeReplaced(context.access)) throw error
+    })
   },
 
   async proveHealed({ worker }, node, context) {

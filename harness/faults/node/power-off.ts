@@ -4,11 +4,13 @@ import type { Access, Knock, PowerState } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import { bootLimitMs, offWithin } from '../../leases/limits.ts'
 import { message } from '../../message.ts'
+import { nodeOf } from '../../own-commands.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultKind, FaultPlan } from '../../fault.ts'
 import { inspectWorkerPower, withWorkers, type PowerOff } from '../kubernetes/worker-power-off.ts'
 import { requireRestorable, proofOf } from '../on-node.ts'
 import { cleanShutdownSince } from './clean-shutdown.ts'
+import { untilCarriedOut } from './interrupted-power-off.ts'
 import { deviceOf, isPod, isSwitchedByHand, type Target } from '../../target/target.ts'
 
 /** How long a node must not answer to count as silent, in ms: a hundred times what a LAN needs. */
@@ -100,8 +102,10 @@ export const powerOffKind: FaultKind<PowerOff> = withWorkers({
     return { proven: false, why: power === 'on' ? `something else powered ${node} on` : observed }
   },
 
-  async heal(_parameters, node, { access, signal }) {
-    await access.power(node).on(signal)
+  async heal(_parameters, node, context) {
+    const power = context.access.power(node)
+    await untilCarriedOut(power, node, context)
+    await power.on(context.signal)
   },
 
   async proveHealed(_parameters, node, { access, signal }) {
@@ -115,7 +119,7 @@ export const powerOffKind: FaultKind<PowerOff> = withWorkers({
       return { value: power, satisfied: isUp && !outlet, observed: outlet ? `no power from ${outlet}` : observed }
     }
     return proofOf(
-      eventually(`${node} is on, and its ${access.container?.(node) ? 'sidecar' : 'SSH server'} runs`, observe, {
+      eventually(`${node} is on, and ${sayKnock('accepts', node, access)}`, observe, {
         within: `${bootLimitMs(access.target)}ms`,
         every: '100ms',
         signal,
@@ -175,6 +179,11 @@ async function inspect(
     hasNoPort ? undefined : access.knock(node, { withinMs, signal }),
   ])
   if (!knock) return { power, observed: `power is ${power}${why}` }
-  const asked = access.container?.(node) ? 'its sidecar' : 'the SSH port'
-  return { power, knock, observed: `power is ${power}${why}, ${asked} ${says[knock]}` }
+  return { power, knock, observed: `power is ${power}${why}, ${sayKnock(knock, node, access)}` }
+}
+
+function sayKnock(knock: Knock, node: string, access: Access): string {
+  if (access.container?.(node)) return `its sidecar ${says[knock]}`
+  if (nodeOf(access.target, node)?.ssh) return `the SSH port ${says[knock]}`
+  return `its address ${knock === 'silent' ? says.silent : 'accepts or refuses connections'}`
 }

@@ -5,6 +5,7 @@ import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
 import { bootLimitMs } from '../../leases/limits.ts'
 import { message } from '../../message.ts'
 import { runFor } from '../../own-commands.ts'
+import { untilEnded } from '../../running-actions.ts'
 import type { OwnCommand, OwnUpgrade } from '../../target/target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { proofOf } from '../on-node.ts'
@@ -124,9 +125,7 @@ export async function install(
 
 /** The lease's command may outlive the run that started it. Nothing else may be installed until it ends. */
 export async function untilInstalled(node: string, command: OwnCommand, context: FaultContext): Promise<void> {
-  // In this form, the pattern does not match its own command line.
-  const pattern = `haywire-upgrade[-]${context.lease}`
-  const waits = changed(command, () => `while grep -qsa ${quote(pattern)} /proc/[0-9]*/cmdline; do sleep 0.2; done`)
+  const waits = changed(command, () => untilEnded('upgrade', context.lease))
   await runFor(node, 'upgrade', waits, { ...context, limitMs: upgradeLimitMs })
 }
 

@@ -5,7 +5,7 @@ import { proofOf, serviceWithin } from '../../../faults/on-node.ts'
 import { runsAs } from '../../../faults/process/processes.ts'
 import { noteTimedOutUnits } from '../../../faults/process/timed-out-units.ts'
 import { message } from '../../../message.ts'
-import { nodeOf, actionLimitMs } from '../../../own-commands.ts'
+import { nodeOf, actionLimitMs, untilActionsEnd } from '../../../own-commands.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { isPrimaryOfAny, explainedWord, type ExplainedWord } from '../on-nodes.ts'
 import { serviceCalled } from '../services.ts'
@@ -110,14 +110,19 @@ export const stopNodeKind: FaultKind<StopNode> = {
       ),
     ),
 
-  heal: ({ start }, node, context) =>
-    runSource(start, { ...context, node, called: 'start' }).catch(async (error: unknown) => {
+  async heal(parameters, node, context) {
+    const { stop, start } = parameters
+    if (longForm(stop).command !== undefined) await untilActionsEnd(node, context)
+    // A stop may go on after its command has ended, and would then take the node down after the start.
+    if (context.unproven === 'interrupted') await stopNodeKind.prove(parameters, node, context)
+    return runSource(start, { ...context, node, called: 'start' }).catch(async (error: unknown) => {
       // An appliance may refuse to start what runs, as after a stop that failed.
       if (isPlainCommand(start, context.access.target, node) || error instanceof AccessError) throw error
       const word = await wordOf(node, context)
       if (!isPrimaryOfAny(word) && !(word.whole && /\balready\b/i.test(messageOf(error)))) throw error
       return `${node} is already running`
-    }),
+    })
+  },
 
   async proveHealed({ start, services = [] }, node, context) {
     const success = showsSuccess(start, node, context) ? 'succeeded' : 'printed no known error'

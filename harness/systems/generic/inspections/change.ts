@@ -5,7 +5,7 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { inShell, longestTimeoutMs } from '../../../faults/custom.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
-import { runFor } from '../../../own-commands.ts'
+import { runFor, untilActionsEnd } from '../../../own-commands.ts'
 import { dataNodesOf } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
@@ -49,6 +49,7 @@ export const inSyncChangeKind: FaultKind<Change> = {
     // If `do` has failed because its name was in use, `undo` would delete what the user had before.
     if (undoneInScenario.has(change) || (context.unproven === 'failed' && (await isUnchanged(change, origin, context))))
       return
+    await untilActionsEnd(origin, context)
     await undoOnPrimary(change, origin, context)
   },
 

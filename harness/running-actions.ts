@@ -1,0 +1,17 @@
+// A command on a node goes on if Haywire is interrupted, and could take effect after its undo. So a heal waits for it.
+import { quote } from './access.ts'
+
+/**
+ * While the shell command runs, a process has the fault's `lease` among its arguments. The command is not among them,
+ * because a `pkill -f` in it would kill that process.
+ */
+export function asAction(command: string, lease: string | undefined): string {
+  const run = 'set -- "$HAYWIRE_ACTION"; unset HAYWIRE_ACTION; eval "$1"; exit'
+  return lease ? `HAYWIRE_ACTION=${quote(command)} sh -c ${quote(run)} haywire-action-${lease}` : command
+}
+
+/** A script that ends when no process has `haywire-KIND-LEASE` among its arguments. */
+export function untilEnded(kind: 'action' | 'upgrade', lease: string): string {
+  // In this form, the pattern does not match its own command line.
+  return `while grep -qsa ${quote(`haywire-${kind}[-]${lease}`)} /proc/[0-9]*/cmdline; do sleep 0.2; done`
+}

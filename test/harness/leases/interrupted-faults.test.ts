@@ -1,0 +1,62 @@
+// A fault that was interrupted may still take effect. Its undo must come after that, or the node stays down.
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { powerOffKind } from '../../../harness/faults/node/power-off.ts'
+import { withSources } from '../../../harness/sources/with-sources.ts'
+import { stopNodeKind } from '../../../harness/systems/generic/faults/stop-node.ts'
+import { inSyncChangeKind } from '../../../harness/systems/generic/inspections/change.ts'
+import { localShell } from '../../local-shell.ts'
+import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
+import { temporaryFolder } from '../../reports/literal.ts'
+import { until, untilEnd } from '../../until-end.ts'
+
+const node = 'primary-node'
+
+function contextFor(access, more = {}) {
+  return { access, lease: `of-${process.pid}`, deadlineMs: 60_000, signal: untilEnd(), armed: () => undefined, ...more }
+}
+
+/** Heals while the fault's command is still running, and returns what the commands have logged. */
+async function healEarly(kind, parametersFor, holds) {
+  const log = join(temporaryFolder(), 'log')
+  const says = word => `echo ${word} >>${log}`
+  const target = { ...memoryTarget, onNodes: { holds: `! grep -qs ${holds} ${log}` } }
+  const access = withSources({ target, root: () => localShell })
+  const parameters = parametersFor(says)
+  const injected = kind.inject(parameters, node, contextFor(access))
+  await until(() => existsSync(log))
+  await kind.heal(parameters, node, contextFor(access, { unproven: 'interrupted' }))
+  await injected
+  return readFileSync(log, 'utf8').trim().split('\n')
+}
+
+const slowly = says => `${says('demoted')}; sleep 1; ${says('stopped')}`
+
+test.each([
+  ['gives up the role first', slowly, 'demoted'],
+  ['has its own timeout', says => ({ command: slowly(says), timeout: '20s' }), 'demoted'],
+  ['goes on in the background', says => `(${slowly(says)}) >/dev/null 2>&1 &`, 'stopped'],
+])('the start waits for a stop that %s', async (_, stop, shownBy) => {
+  const parameters = says => ({ stop: stop(says), start: says('started') })
+  expect(await healEarly(stopNodeKind, parameters, shownBy)).toEqual(['demoted', 'stopped', 'started'])
+})
+
+test('the undo of a change waits for its `do`', async () => {
+  const change = says => ({ item: 'licence', do: slowly(says), undo: says('undone') })
+  expect(await healEarly(inSyncChangeKind, change, 'never')).toEqual(['demoted', 'stopped', 'undone'])
+})
+
+test('`pkill -f` in a stop does not find the process that marks it', async () => {
+  const access = new MemoryCluster({ root: localShell, target: { ...memoryTarget, onNodes: {} } })
+  const stop = `! grep -sa 'haywire-action[-]' /proc/$PPID/cmdline | grep -qa my-service`
+  await expect(stopNodeKind.inject({ stop, start: ':' }, node, contextFor(access))).resolves.toBe('')
+})
+
+test('the power comes on after a late power-off', async () => {
+  const access = new MemoryCluster()
+  const healed = powerOffKind.heal({}, node, contextFor(access, { unproven: 'interrupted' }))
+  setTimeout(() => void access.power(node).off(untilEnd()), 200)
+  await healed
+  expect(access.done).toEqual([`${node}: power off`, `${node}: power on`])
+})
