@@ -17,8 +17,12 @@ import { observationsIn, type Observation } from './observations.ts'
 
 export const standbyReconnects: Tolerance = {
   name: 'standby-reconnects',
-  allows: `a standby that does not replicate for up to ${sayMs(noticeMs)} while the primary is impaired`,
-  reason: 'A slow primary, or a jump of its clock, can make a replication connection time out.',
+  allows:
+    `a standby that does not replicate for up to ${sayMs(noticeMs)} while the primary is impaired, or that first ` +
+    `notices the loss of the primary within ${sayMs(noticeMs)} of its return`,
+  reason:
+    'A slow primary, or a jump of its clock, can make a replication connection time out. A silent primary closes ' +
+    'none. `limits.convergence` includes the reconnection.',
 }
 
 /** These leave the node's processes running, and its peers able to connect. */

@@ -20,6 +20,7 @@ import { shardViews } from '../topology/each-service.ts'
 import { directionCheck, sayDirection, upstreamProbe, wrongIn } from './direction.ts'
 import { judgeWhileImpaired, standbyReconnects } from './impaired-primary.ts'
 import { amongSurvivors, observationsIn, samplesIn, type Observation } from './observations.ts'
+import { withoutStaleAnswers } from './stale-upstreams.ts'
 import { always } from '../../../checks/rules.ts'
 
 const expected = 'replication from the primary to every standby'
@@ -51,7 +52,10 @@ export const standbysFollowThePrimary: Check = {
     if (!limit) return unknown(missingLimit('convergenceMs'))
     const { baseline, cluster } = phasesOf(view)
     const rule = { expected, limit, probe: upstreamProbe, gapMs: expectedGapMs(view, upstreamProbe) }
-    const heals = cluster.episodes.map(episode => afterHeal(view, episode)).filter(({ from, to }) => from < to)
+    const heals = cluster.episodes.flatMap(episode => {
+      const heal = afterHeal(view, episode)
+      return heal.from < heal.to ? { ...heal, ...withoutStaleAnswers(view, episode, heal) } : []
+    })
     const last = heals.find(({ to }) => to === evidenceOf(view).last)
     const failedOver = cluster.phases.filter(({ name }) => name === 'failed-over')
     const sinceFailover = { ...rule, since: 'the failover' }
@@ -65,7 +69,7 @@ export const standbysFollowThePrimary: Check = {
       ...failovers,
       // Between two faults, the scenario's own assertion waits for the direction if the cluster has time to recover.
       ...heals.map(heal => ({
-        ...judgeTerms(view, heal, observationsIn(view, heal), sinceHeal),
+        ...judgeTerms(view, heal, heal.seen, sinceHeal),
         isDue: heal === last,
       })),
     ]
@@ -85,7 +89,7 @@ export const standbysFollowThePrimary: Check = {
       tolerated: [
         judged.some(({ hasRestarted }) => hasRestarted) && restartToRejoin,
         failovers.some(({ isDue, missing }) => !isDue && missing.length > 0) && noTimeToFollow,
-        impaired.hasReconnected && standbyReconnects,
+        (impaired.hasReconnected || heals.some(({ wereStale }) => wereStale)) && standbyReconnects,
       ],
       missing: [
         ...upstreamsOf(view).odd,

@@ -44,6 +44,22 @@ test.each([
   expect(applied(judged('standbys-follow-the-primary', {}, hit(10, 50, 'a', fault), ...states))).toEqual(expected)
 })
 
+test.each([
+  ['5 s after its return', 'power-off', { b: 'a' }, [45, 49], ['pass', 'standby-reconnects']],
+  ['20 s after its return', 'power-off', { b: 'a' }, [60, 64], ['fail']],
+  ['for good', 'power-off', { b: 'a' }, [45, 100], ['fail', 'standby-reconnects']],
+  ['twice', 'power-off', { b: 'a' }, [45, 49, 70, 74], ['fail', 'standby-reconnects']],
+  ['although it had noticed the loss', 'power-off', {}, [48, 52], ['fail']],
+  ['after a graceful stop', 'stop-node', { b: 'a' }, [48, 52], ['fail']],
+])('a standby lets go of the same primary %s', (_, fault, during, changes, expected) => {
+  const times = [40, ...changes, 100]
+  const after = times
+    .slice(1)
+    .map((to, index) => state(times[index], to, 'a', index % 2 ? { c: 'a' } : { b: 'a', c: 'a' }))
+  const before = [state(0, 10, 'a', { b: 'a', c: 'a' }), hit(10, 40, 'a', fault), state(10, 40, 'nobody', during)]
+  expect(applied(judged('standbys-follow-the-primary', {}, ...before, ...after))).toEqual(expected)
+})
+
 describe('limits.dataLoss', () => {
   const roles = [primary(0, 11, 'a'), primary(15, 100, 'b')]
   const failover = [...roles, hit(10, 40, 'a')]

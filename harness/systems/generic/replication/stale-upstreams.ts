@@ -1,0 +1,31 @@
+// A primary that goes silent closes no connection. Its standby may go on naming it, and notice the loss only when the
+// primary is back and resets that connection. Until then, its answers do not show that replication has recovered.
+import type { ScenarioView } from '../../../check.ts'
+import type { Transition } from '../../../checks/analysis/health.ts'
+import type { Episode } from '../../../checks/analysis/phases.ts'
+import { takenIn } from '../../../checks/analysis/samples.ts'
+import type { Effect } from '../../../history/vocabulary.ts'
+import { upstreamsOf } from '../checks/readings.ts'
+import { observationsIn, type Observation } from './observations.ts'
+
+const silencing: Effect[] = ['off', 'frozen', 'cut-off', 'cut-apart', 'restarted']
+
+/** The observations after a heal, from the one in which the last such standby noticed the loss. */
+export function withoutStaleAnswers(
+  view: ScenarioView,
+  { faults, requested }: Episode,
+  heal: Transition,
+): { seen: Observation[]; wereStale: boolean } {
+  const all = observationsIn(view, heal)
+  const { primary = '', upstreams = [] } = all[0] ?? {}
+  if (!faults.some(({ node, effect }) => node === primary && effect && silencing.includes(effect)))
+    return { seen: all, wereStale: false }
+  const answers = takenIn({ from: requested, to: heal.from }, upstreamsOf(view).readings)
+  const early = all.filter(one => one.primary === primary && one.t < (heal.restartsBy ?? heal.from))
+  const noticed = [...upstreams].flatMap(([standby, first]) => {
+    const hasLetGo = answers.some(({ node, value }) => node === standby && value?.kind === 'none')
+    if (first.kind === 'none' || hasLetGo) return []
+    return early.find(one => one.upstreams.get(standby)?.kind === 'none')?.t ?? []
+  })
+  return { seen: all.filter(({ t }) => noticed.every(at => t >= at)), wereStale: noticed.length > 0 }
+}
