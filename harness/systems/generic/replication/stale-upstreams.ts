@@ -3,7 +3,7 @@
 import type { ScenarioView } from '../../../check.ts'
 import type { Transition } from '../../../checks/analysis/health.ts'
 import type { Episode } from '../../../checks/analysis/phases.ts'
-import { takenIn } from '../../../checks/analysis/samples.ts'
+import { confirmedBad, sampleOf, takenIn } from '../../../checks/analysis/samples.ts'
 import type { Effect } from '../../../history/vocabulary.ts'
 import { upstreamsOf } from '../checks/readings.ts'
 import { observationsIn, type Observation } from './observations.ts'
@@ -21,11 +21,13 @@ export function withoutStaleAnswers(
   if (!faults.some(({ node, effect }) => node === primary && effect && silencing.includes(effect)))
     return { seen: all, wereStale: false }
   const answers = takenIn({ from: requested, to: heal.from }, upstreamsOf(view).readings)
-  const early = all.filter(one => one.primary === primary && one.t < (heal.restartsBy ?? heal.from))
+  const term = all.filter(one => one.primary === primary)
   const noticed = [...upstreams].flatMap(([standby, first]) => {
     const hasLetGo = answers.some(({ node, value }) => node === standby && value?.kind === 'none')
     if (first.kind === 'none' || hasLetGo) return []
-    return early.find(one => one.upstreams.get(standby)?.kind === 'none')?.t ?? []
+    const own = term.map(one => sampleOf(one, one.upstreams.get(standby)?.kind === 'none' ? 'no upstream' : undefined))
+    const at = confirmedBad(own)[0]?.from ?? Infinity
+    return at < (heal.restartsBy ?? heal.from) ? at : []
   })
   return { seen: all.filter(({ t }) => noticed.every(at => t >= at)), wereStale: noticed.length > 0 }
 }

@@ -46,6 +46,7 @@ test.each([
 
 test.each([
   ['5 s after its return', 'power-off', { b: 'a' }, [45, 49], ['pass', 'standby-reconnects']],
+  ['in one sample', 'power-off', { b: 'a' }, [45, 46], ['pass']],
   ['20 s after its return', 'power-off', { b: 'a' }, [60, 64], ['fail']],
   ['for good', 'power-off', { b: 'a' }, [45, 100], ['fail', 'standby-reconnects']],
   ['twice', 'power-off', { b: 'a' }, [45, 49, 70, 74], ['fail', 'standby-reconnects']],
