@@ -96,9 +96,7 @@ async function readContent({ target }: Access<GenericTarget>, signal: AbortSigna
 function listing(test: Test): Test {
   return (access, signal) =>
     afterSetup(timed(test))(access, signal).catch((cause: unknown) => {
-      const advice = messageOf(cause).endsWith('failed: timeout')
-        ? 'It must exit, and a process that it leaves in the background must redirect its output.'
-        : 'It must exit 0 even if there are no records.'
+      const advice = 'It must exit 0 even if there are no records, and leave no process that keeps its output open.'
       throw new Error(`${messageOf(cause)}\n${advice}`, { cause })
     })
 }

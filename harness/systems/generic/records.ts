@@ -40,6 +40,7 @@ const againMs = 1000
 /** Enough for an hour of records at a hundred per second. */
 const listCharacters = 64 * 1024 * 1024
 const shownCharacters = 200
+const usualContent = 'Haywire'
 
 export const usualLongestContent = 2000
 
@@ -77,7 +78,7 @@ export class CommandWriter implements Writer {
   async unlistedTrialWrites(prefix: string, signal: AbortSignal): Promise<string[]> {
     const { read, write = '' } = this.#commands
     // A command that stays running reads its later requests in another way, so one of those is tried.
-    if (staysRunning(write)) await this.#startRunning(write, prefix)
+    if (staysRunning(write)) await this.#startRunning(write, prefix, signal)
     if (read === undefined) return []
     const names = await unlistedTrialWrites(this, staysRunning(write) ? `${prefix}next-` : prefix, signal)
     if (names.length > 0) this.#unlisted.set(prefix, names)
@@ -85,14 +86,11 @@ export class CommandWriter implements Writer {
   }
 
   /** Output that is not flushed arrives only when the command exits, so it would look like an outage. */
-  async #startRunning(write: string, prefix: string): Promise<void> {
-    const hangs = async (name: string): Promise<boolean> => {
-      const answer = await this.create(prefix + name)
-      return answer.phase === 'info' && answer.error === 'timeout'
-    }
+  async #startRunning(write: string, prefix: string, signal: AbortSignal): Promise<void> {
+    const hangs = async (name: string): Promise<boolean> => (await this.#send(prefix + name)).cutShort === 'timeout'
     if (!(await hangs('first'))) return
-    const env = { HAYWIRE_NAME: `${prefix}single`, HAYWIRE_CONTENT: 'Haywire' }
-    if ((await this.#run(write, env, { limitMs: writeMs })).code === 0 && (await hangs('second')))
+    const env = { HAYWIRE_NAME: `${prefix}single`, HAYWIRE_CONTENT: usualContent, HAYWIRE_DONE: 'done' }
+    if ((await this.#run(write, env, { limitMs: writeMs, signal })).code === 0 && (await hangs('second')))
       throw new Error(
         '`write` works for a single request, but does not print `$HAYWIRE_DONE` while it stays running. ' +
           'Flush its output after that line',
@@ -106,15 +104,18 @@ export class CommandWriter implements Writer {
       : `. Each name must be a word of its own, exactly as written, but \`clientCommands.${key}\` printed: ${printed}`
   }
 
-  async create(name: string, content = 'Haywire'): Promise<CreateAnswer> {
-    const { write = '', refused } = this.#commands
+  async create(name: string, content?: string): Promise<CreateAnswer> {
+    return writeAnswerOf(await this.#send(name, content), this.#commands.refused)
+  }
+
+  #send(name: string, content = usualContent): Promise<CommandExit> {
+    const { write = '' } = this.#commands
     const env = { HAYWIRE_NAME: name, HAYWIRE_CONTENT: content }
-    const ended = await this.#writeTimeout.run(limitMs =>
+    return this.#writeTimeout.run(limitMs =>
       this.cost || staysRunning(write)
         ? this.#write.run({ env, line: `${name} ${content}`, limitMs })
         : this.#measure(write, env, limitMs),
     )
-    return writeAnswerOf(ended, refused)
   }
 
   async #measure(write: string, env: Record<string, string>, limitMs: number): Promise<CommandExit> {
@@ -130,7 +131,7 @@ export class CommandWriter implements Writer {
     return this.#write.close()
   }
 
-  readonly createAt: NonNullable<Writer['createAt']> = async (node, { name, content = 'Haywire' }, limits) => {
+  readonly createAt: NonNullable<Writer['createAt']> = async (node, { name, content = usualContent }, limits) => {
     const { write = '', refused } = this.#commands
     const env = { HAYWIRE_NAME: name, HAYWIRE_CONTENT: content }
     return runAsClientOf(node, this.#client, write, { env, ...limits }).then(

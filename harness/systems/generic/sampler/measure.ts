@@ -13,7 +13,7 @@ import { mostTimeoutMs, type Cost } from './pace.ts'
 import { runAsClient } from '../client-command.ts'
 
 export interface Measurement extends RepeatedCommand, Cost {
-  /** without those that timed out */
+  /** 0 if one timed out, because the cost is then unknown */
   runs: number
   /** every run exited 0 */
   succeeds: boolean
@@ -52,7 +52,7 @@ export async function measureCommand(
   const problem = problemIn(runs, asked, absent)
   return {
     ...asked,
-    runs: runs.filter(({ code }) => code !== timedOut).length,
+    runs: runs.some(({ code }) => code === timedOut) ? 0 : runs.length,
     succeeds: runs.every(({ code }) => code === 0),
     cpuMs: mean('cpuMs'),
     tookMs: mean('tookMs'),

@@ -23,7 +23,7 @@ async function results(commands: Commands, onNodes: GenericTarget['onNodes'] = {
   )
 }
 
-const advice = '\nIt must exit 0 even if there are no records.'
+const advice = '\nIt must exit 0 even if there are no records, and leave no process that keeps its output open.'
 
 test.each<[Commands, string[]]>([
   [{}, []],

@@ -80,13 +80,14 @@ test('a write that ignores the names of its later requests is found before the f
 })
 
 test('a write that does not flush is refused before the first fault, but one that never works is left to the checks', async () => {
+  const timedOut = { code: null, stdout: '', printed: '', cutShort: 'timeout' }
+  using _ = vi.spyOn(RepeatedClient.prototype, 'run').mockResolvedValue(timedOut)
   const trial = write => {
     const writer = new CommandWriter({ onThisHost: { folder: tmpdir(), write } })
     onTestFinished(() => writer.close())
-    vi.spyOn(writer, 'create').mockResolvedValue({ phase: 'info', error: 'timeout' })
     return writer.unlistedTrialWrites('hw-', untilEnd())
   }
-  await expect(trial('said=$(echo "$HAYWIRE_DONE"; cat); echo "$said"')).rejects.toThrow('Flush its output')
+  await expect(trial('set -u; said=$(echo "$HAYWIRE_DONE"; cat); echo "$said"')).rejects.toThrow('Flush its output')
   expect(await trial('false "$HAYWIRE_DONE"')).toEqual([])
 })
 
