@@ -69,11 +69,16 @@ tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
   throw new Error(`\`${called}\` on ${node} exited with ${code}${where}: ${withoutSecrets(rest.trim() || command)}`)
 }
 
-/** For a heal: waits for the commands of an interrupted fault that still run on a node with a shell. */
-export async function untilActionsEnd(node: string, context: FaultContext): Promise<void> {
+/**
+ * For a heal: waits for the commands of an interrupted fault that still run on a node with a shell. Neither a command
+ * that hangs nor a node that is unreachable may prevent the undo.
+ */
+export async function untilActionsEnd(node: string, context: FaultContext, timeoutMs = actionLimitMs): Promise<void> {
   const { access, signal, lease, unproven } = context
-  if (unproven === 'interrupted' && !lacksShell(access.target, node))
-    await shellOn(access, node).run(untilEnded('action', lease), { signal, timeoutMs: actionLimitMs })
+  if (unproven !== 'interrupted' || lacksShell(access.target, node)) return
+  await shellOn(access, node)
+    .run(untilEnded('action', lease), { signal, timeoutMs })
+    .catch(() => signal.throwIfAborted())
 }
 
 /** Some CLIs exit 0 when they are busy. Only the last line counts, because a script may have tried again. */

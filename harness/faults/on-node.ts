@@ -1,9 +1,10 @@
 // Helpers for all faults: run a root command on a node, and handle a node that is powered off.
 import { type Power, AccessError, type Access, type CommandOptions } from '../access.ts'
 import type { Duration } from '../time/duration.ts'
-import { NotObserved } from '../time/eventually.ts'
+import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import type { FaultContext, Proof } from '../fault.ts'
 import { isOff } from '../leases/fenced-nodes.ts'
+import { offWithin } from '../leases/limits.ts'
 
 /** A command that takes longer than this counts as hung, in ms. */
 const commandLimitMs = 20_000
@@ -65,6 +66,15 @@ export async function proofOf(wait: Promise<{ observed: string }>): Promise<Proo
     if (error instanceof NotObserved) return { proven: false, why: error.message }
     throw error
   }
+}
+
+/** Waits until the power driver reports that the machine is off. */
+export function proveOff(power: Power, machine: string, signal: AbortSignal): Promise<Proof> {
+  const observe = async (signal: AbortSignal): Promise<PollResult<string>> => {
+    const value = await power.status(signal)
+    return { value, satisfied: value === 'off', observed: `power is ${value}` }
+  }
+  return proofOf(eventually(`${machine} is off`, observe, { within: offWithin, signal }))
 }
 
 /** Rejects unless powering the machine off and on would leave it as it is now. */

@@ -12,7 +12,7 @@ import { bootLimitMs, offWithin } from '../../leases/limits.ts'
 import { isPod, isSwitchedByHand, kubernetesOf, plannedWorkerOf, type Target } from '../../target/target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { untilCarriedOut } from '../node/interrupted-power-off.ts'
-import { requireRestorable, proofOf } from '../on-node.ts'
+import { requireRestorable, proofOf, proveOff } from '../on-node.ts'
 import { awaitReturn, prepared, runningPod, type OnCluster } from './pods.ts'
 import { asHazard, isOwnAddress, ownWorker } from './refusals.ts'
 
@@ -87,12 +87,7 @@ const ofWorker: Stages = {
   },
 
   async prove({ worker, answerMs = 0 }, _node, context) {
-    const power = workerPower(context.access, prepared(worker))
-    const observe = async (signal: AbortSignal): Promise<PollResult<string>> => {
-      const value = await power.status(signal)
-      return { value, satisfied: value === 'off', observed: `power is ${value}` }
-    }
-    const off = await proofOf(eventually(`${worker} is off`, observe, { within: offWithin, signal: context.signal }))
+    const off = await proveOff(workerPower(context.access, prepared(worker)), prepared(worker), context.signal)
     return off.proven ? proveSilent(prepared(worker), Math.max(silentForMs, 3 * answerMs), context) : off
   },
 

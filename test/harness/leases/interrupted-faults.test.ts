@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { AccessError } from '../../../harness/access.ts'
 import { powerOffKind } from '../../../harness/faults/node/power-off.ts'
 import { withSources } from '../../../harness/sources/with-sources.ts'
 import { stopNodeKind } from '../../../harness/systems/generic/faults/stop-node.ts'
@@ -45,6 +46,16 @@ test.each([
 test('the undo of a change waits for its `do`', async () => {
   const change = says => ({ item: 'licence', do: slowly(says), undo: says('undone') })
   expect(await healEarly(inSyncChangeKind, change, 'never')).toEqual(['demoted', 'stopped', 'undone'])
+})
+
+test('a node whose shell went down with the stop is still started from the test host', async () => {
+  const started = join(temporaryFolder(), 'started')
+  const target = { ...memoryTarget, onNodes: { holds: { clientCommand: 'false' } } }
+  const run = () => Promise.reject(new AccessError('unreachable', 'no route'))
+  const access = withSources({ target, root: () => ({ run }) })
+  const parameters = { stop: 'halt', start: { clientCommand: `touch ${started}` } }
+  await stopNodeKind.heal(parameters, node, contextFor(access, { unproven: 'interrupted' }))
+  expect(existsSync(started)).toBe(true)
 })
 
 test('`pkill -f` in a stop does not find the process that marks it', async () => {

@@ -112,7 +112,7 @@ export const stopNodeKind: FaultKind<StopNode> = {
 
   async heal(parameters, node, context) {
     const { stop, start } = parameters
-    if (longForm(stop).command !== undefined) await untilActionsEnd(node, context)
+    if (longForm(stop).command !== undefined) await untilActionsEnd(node, context, timeoutOf(stop))
     // A stop may go on after its command has ended, and would then take the node down after the start.
     if (context.unproven === 'interrupted') await stopNodeKind.prove(parameters, node, context)
     return runSource(start, { ...context, node, called: 'start' }).catch(async (error: unknown) => {
