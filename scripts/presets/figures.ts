@@ -1,4 +1,5 @@
 // Derives the outage and the data loss from a client's writes, each with the error that its sampling causes.
+import { promptMs } from '../../harness/checks/analysis/interruptions.ts'
 import type { History } from '../../harness/history/history.ts'
 
 export interface Attempt {
@@ -40,7 +41,11 @@ export function outageOf(
   const endErrorMs = failures.length === 0 ? paceMs : to - lastFailureBegan
   const others = attempts.filter(({ ok, atMs, node }) => !ok && atMs < toMs && node !== faulted)
   const partialMs = lastInSeries(to, timesOf(others)) - to
-  return { ms: Math.max(0, to - from - paceMs) + partialMs / 2, errorMs: paceMs + endErrorMs + partialMs / 2 }
+  const ms = Math.max(0, to - from - paceMs) + partialMs / 2
+  const errorMs = paceMs + endErrorMs + partialMs / 2
+  // Haywire counts a write as served if it has waited only briefly, and then reports no outage.
+  const mayBeServed = failures.length === 0 && ms - errorMs <= promptMs
+  return { ms, errorMs: mayBeServed ? Math.max(ms, errorMs) : errorMs }
 }
 
 /** The interval of Haywire's command probes. */
