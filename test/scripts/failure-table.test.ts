@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { readDefect } from '../../app/catalogue/defect.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
@@ -6,15 +6,26 @@ import { failuresIn } from '../../scripts/failure-table.ts'
 
 const page = readFileSync('docs/internals/defects.md', 'utf8')
 const failures = failuresIn(page)
+const explored = /### Failures on default settings.*?\n### /s.exec(page)[0]
 
 test('each row of the page can be tried', () => {
   // Two lines are the head of each of its two tables.
   expect(failures).toHaveLength(
     page
       .slice(page.indexOf('## Known failures'))
+      .replace(explored, '')
       .split('\n')
       .filter(line => line.startsWith('|')).length - 4,
   )
+})
+
+test('each failure on default settings names a case of the contract and a scenario that exist', () => {
+  const rows = [...explored.matchAll(/\| `([\w-]+)` \| `([\w./-]+)` \|/g)]
+  expect(rows).not.toEqual([])
+  for (const [, name, scenario] of rows) {
+    expect(existsSync(`test/presets/contract/${name}/target.yaml`), name).toBe(true)
+    expect(existsSync(scenario.endsWith('.ts') ? scenario : `scenarios/${scenario}.ts`), scenario).toBe(true)
+  }
 })
 
 test("a planted defect's description matches its row", () => {
