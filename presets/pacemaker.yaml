@@ -77,8 +77,22 @@ checks:
       ! contains "$resource" ' managed="false"' || fail "Pacemaker does not manage $RESOURCE, or a part of it"
       ! contains "$own" ' standby="true"' || fail "$node is in standby, $advice"
 
+      # Before 2.1 there is only a tree, around the line "* NAME". Each level is indented by four more spaces.
+      colocations_from_tree() {
+        tree=$(crm_resource --resource "$RESOURCE" --stack) || return
+        printf '%s\n' "$tree" | awk -F '[ ,=]+' '
+          function link(line) {
+            if (split(line, word) < 4 || word[3] != "(score") return
+            above[match(line, /[^ ]/)] = word[2]
+            printf "<rsc_colocation rsc=\"%s\" with-rsc=\"%s\" score=\"%s\"/>\n", word[2], above[RSTART - 4], word[4]
+          }
+          /^\* / { above[1] = $2; while (count) link(before[count--]); next }
+          { if (1 in above) link($0); else before[++count] = $0 }'
+      }
+
       # A ban also counts if it is for a part of the resource, or for one that must run with it.
-      colocated=$(crm_resource --resource "$RESOURCE" --stack --output-as=xml) ||
+      colocated=$(crm_resource --resource "$RESOURCE" --stack --output-as=xml 2>/dev/null) ||
+        colocated=$(colocations_from_tree) ||
         unknown "the constraints of $RESOURCE cannot be read"
       # <ban id="cli-ban-vip-on-b" resource="vip" node="b" weight="-1000000"/>, where that weight is -INFINITY
       bans=$(printf '%s\n' "$status" | awk -F '"' -v node="$node" '

@@ -95,6 +95,21 @@ describe('Pacemaker', () => {
     expect([ended.status, ended.stderr.trim().split(',')[0]]).toEqual([problem ? 1 : 0, problem])
   })
 
+  test.for([
+    ['proxy', 1],
+    ['disk', 1],
+    ['fence', 0],
+  ])('before 2.1, the precondition with a ban of %s exits %i', ([banned, code]) => {
+    const old = `crm_resource() { [ $# = 3 ] && echo '        proxy  (score=INFINITY, id=one)
+    vip    (score=INFINITY, with role=Master, id=two)
+* db-clone
+    disk   (score=INFINITY, id=three)'; }`
+    const mocks = `${status.replace('"fence"', `"${banned}"`)}\n${old}`
+    expect(
+      run(`set -e\n${mocks}\n${checks['pacemaker-can-fail-over']?.command}`, { RESOURCE: 'db-clone' }).status,
+    ).toBe(code)
+  })
+
   test("a switchover moves the promoted role, and uses Pacemaker's name of the node", () => {
     const script = `set -e\ncibadmin() { echo "$5"; }\n${status}\n${faults.switchover.do}`
     expect(run(script, { RESOURCE: 'db-clone', HAYWIRE_CANDIDATE: 'db-1' }).stdout).toBe(
