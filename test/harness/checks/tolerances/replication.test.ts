@@ -61,6 +61,19 @@ test.each([
   expect(applied(judged('standbys-follow-the-primary', {}, ...before, ...after))).toEqual(expected)
 })
 
+test.each([
+  ['from the return until the end', [44, 100]],
+  ['after the first has reconnected', [60, 64]],
+])('one standby notices the loss late, and another does not replicate %s', (_, [from, to]) => {
+  const upstreamsAt = t => ({ ...((t < 45 || t >= 49) && { b: 'a' }), ...((t < from || t >= to) && { c: 'a' }) })
+  const after = Array.from({ length: 60 }, (_, index) => state(40 + index, 41 + index, 'a', upstreamsAt(40 + index)))
+  const before = [state(0, 10, 'a', { b: 'a', c: 'a' }), hit(10, 40, 'a'), state(10, 40, 'nobody', { b: 'a' })]
+  expect(applied(judged('standbys-follow-the-primary', {}, ...before, ...after))).toEqual([
+    'fail',
+    'standby-reconnects',
+  ])
+})
+
 describe('limits.dataLoss', () => {
   const roles = [primary(0, 11, 'a'), primary(15, 100, 'b')]
   const failover = [...roles, hit(10, 40, 'a')]
