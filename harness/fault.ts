@@ -38,7 +38,7 @@ export interface FaultContext {
   signal: AbortSignal
   /** set for a heal that may come long after the run has died, as by `haywire heal` */
   mayBeLate?: boolean
-  /** set for the heal of a fault that was never proven. One that was `interrupted` may yet take effect */
+  /** set for the heal of a fault that was never proven. One that was `interrupted` or unanswered may yet take effect */
   unproven?: 'failed' | 'interrupted' | undefined
   /** Call this if `inject` has waited for a person, and has watched the proof meanwhile. */
   doneByHand?(): void

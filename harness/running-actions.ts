@@ -1,5 +1,10 @@
-// A command on a node goes on if Haywire is interrupted, and could take effect after its undo. So a heal waits for it.
-import { quote } from './access.ts'
+// A command on a node goes on if Haywire stops waiting, and could take effect after its undo. So a heal waits for it.
+import { AccessError, quote } from './access.ts'
+
+/** Whether a command or request got no answer, so that it may have taken effect, or may yet do so. */
+export function isUnanswered(error: unknown): boolean {
+  return error instanceof AccessError && ['broken', 'timeout'].includes(error.kind)
+}
 
 /**
  * While the shell command runs, a process has the fault's `lease` among its arguments. The command is not among them,

@@ -25,6 +25,7 @@ import { recordServices } from './running-services.ts'
 import { now } from '../time/clock.ts'
 import { limited, aborted } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
+import { isUnanswered } from '../running-actions.ts'
 import { deviceOf, isPod } from '../target/target.ts'
 import { whyNotOnPod } from '../target/pod-faults.ts'
 import { requireNoRebootConflict } from './reboot-conflict.ts'
@@ -366,7 +367,7 @@ class OpenLease implements Lease {
         ...(stop && { stop }),
       })
     } catch (cause) {
-      this.unproven = limit.signal.aborted ? 'interrupted' : 'failed'
+      this.unproven = limit.signal.aborted || isUnanswered(cause) ? 'interrupted' : 'failed'
       const unproven = new NotProven(`${fault.title}: not proven, so the result is inconclusive: ${messageOf(cause)}`, {
         cause,
       })

@@ -1,5 +1,5 @@
 // Injects and undoes a user's fault that has no undo timer: by a console, a URL, a page, this host or a person.
-import { AccessError } from '../../access.ts'
+import { isUnanswered } from '../../running-actions.ts'
 import type { FaultContext } from '../../fault.ts'
 import { isAttended, NotAttested } from '../../person.ts'
 import { withVariables } from '../../text/variables.ts'
@@ -25,8 +25,7 @@ export async function injectUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
   await act('inject', aimed).catch((error: unknown) => {
     if (error instanceof CommandRefused) refused.add(context.lease)
     // Such a command may take its own session down. The proof decides whether it has worked.
-    const isLost = error instanceof AccessError && ['broken', 'timeout'].includes(error.kind)
-    if (!isLost || !['off', 'cut-off'].includes(fault.effect)) throw error
+    if (!isUnanswered(error) || !['off', 'cut-off'].includes(fault.effect)) throw error
   })
 }
 

@@ -1,5 +1,6 @@
 // Kernel panic: a node stops at once, as in a power loss, but its power stays on and its links stay up.
 import { AccessError, type Access } from '../../access.ts'
+import { isUnanswered } from '../../running-actions.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
 import { readBoot } from '../../leases/boot.ts'
@@ -77,7 +78,7 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
     context.armed(`the node reboots automatically after ${rebootS} s, unless it has a kernel.panic of its own`)
     await asRoot(node, `${guard}\n(${crash(rebootS)}) </dev/null >/dev/null 2>&1 &`, context).catch(
       (error: unknown) => {
-        if (!(error instanceof AccessError) || !['broken', 'timeout'].includes(error.kind)) throw error
+        if (!isUnanswered(error)) throw error
       },
     )
   },

@@ -4,12 +4,14 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { AccessError } from '../../../harness/access.ts'
 import { powerOffKind } from '../../../harness/faults/node/power-off.ts'
+import { Leases } from '../../../harness/leases/lease.ts'
 import { withSources } from '../../../harness/sources/with-sources.ts'
-import { stopNodeKind } from '../../../harness/systems/generic/faults/stop-node.ts'
+import { stopNode, stopNodeKind } from '../../../harness/systems/generic/faults/stop-node.ts'
 import { inSyncChangeKind } from '../../../harness/systems/generic/inspections/change.ts'
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
+import { runFiles } from '../../run-files.ts'
 import { until, untilEnd } from '../../until-end.ts'
 
 const node = 'primary-node'
@@ -41,6 +43,16 @@ test.each([
 ])('the start waits for a stop that %s', async (_, stop, shownBy) => {
   const parameters = says => ({ stop: stop(says), start: says('started') })
   expect(await healEarly(stopNodeKind, parameters, shownBy)).toEqual(['demoted', 'stopped', 'started'])
+})
+
+test('the start waits for a stop that goes on after its timeout', async () => {
+  const log = join(temporaryFolder(), 'log')
+  const target = { ...memoryTarget, onNodes: { holds: `! grep -qs stopped ${log}` } }
+  const access = withSources({ target, root: () => localShell })
+  const leases = new Leases({ access, ...runFiles(), kinds: { 'stop-node': stopNodeKind } })
+  const stop = { command: `setsid sh -c 'sleep 2; echo stopped >>${log}' & wait`, timeout: '1s' }
+  await expect(leases.inject(stopNode(node, { stop, start: `echo started >>${log}` }))).rejects.toThrow('timed out after 1 s')
+  expect(readFileSync(log, 'utf8')).toBe('stopped\nstarted\n')
 })
 
 test('the undo of a change waits for its `do`', async () => {

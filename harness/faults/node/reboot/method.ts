@@ -1,5 +1,5 @@
 // What differs between the reboots of machines, appliances and containers: the request, and the sign of a new boot.
-import { AccessError } from '../../../access.ts'
+import { isUnanswered } from '../../../running-actions.ts'
 import type { FaultContext, FaultPlan, Proof } from '../../../fault.ts'
 import { longForm, runSource } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
@@ -41,7 +41,7 @@ export interface RebootMethod {
 
 /** A reboot may end the session before the answer arrives. The proof decides whether it has worked. */
 export function ignoreLostSession(error: unknown): undefined {
-  if (!(error instanceof AccessError) || !['broken', 'timeout'].includes(error.kind)) throw error
+  if (!isUnanswered(error)) throw error
 }
 
 export function requestBy(source: SourceLike, node: string, context: Reaching): Promise<string | undefined> {

@@ -1,5 +1,5 @@
 // Halts the management VM from inside, as an administrator does to apply a new configuration.
-import { AccessError } from '../../../access.ts'
+import { isUnanswered } from '../../../running-actions.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
@@ -43,7 +43,7 @@ export const haltVmKind: FaultKind<HaltVm> = {
       await inVm('halt -p', context)
     } catch (error) {
       // The VM may go down before the command returns.
-      if (!(error instanceof AccessError) || !['broken', 'timeout'].includes(error.kind)) throw error
+      if (!isUnanswered(error)) throw error
     }
   },
 
