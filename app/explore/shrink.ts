@@ -1,6 +1,7 @@
 // Shrinks a failing sequence to the fewest faults and shortest waits that still fail.
 import { assert, asyncProperty, interruptAfterTimeLimit, type Arbitrary } from 'fast-check'
 import type { Target } from '../../harness/target/target.ts'
+import { kindOf } from './kinds.ts'
 import { fitted, most, nextPrimary, type Move, type Sequence } from './sequence.ts'
 
 interface ShrinkOptions {
@@ -72,14 +73,14 @@ export async function shrink({
   return { sequence: shortest, tries, isCut, stopped }
 }
 
-/** Equivalent sequences get the same key, because some faults ignore `afterS`. */
+/** Equivalent sequences get the same key, because some faults ignore `afterS` or `forS`. */
 function keyOf(sequence: Sequence): string {
   return JSON.stringify(
     sequence.map(({ does, to, afterS, forS }, index) => [
       does,
       to,
       index === 0 || to === nextPrimary ? 0 : afterS,
-      forS,
+      kindOf(does).isOver ? 0 : forS,
     ]),
   )
 }

@@ -198,6 +198,19 @@ test('the last faults before a failure are tried first, and nothing twice', asyn
   expect([shortest.sequence, tried]).toEqual([[cut(0, 3, 3)], [[cut(0, 30, 3)]]])
 })
 
+test('a fault that ends by itself is not tried again with a shorter length', async () => {
+  const tried: Sequence[] = []
+  await shrink({
+    sequence: [{ does: 'blips', to: 0, afterS: 3, forS: 30 }],
+    all: sequences(['blips'], 2),
+    mayLose: undefined,
+    untilMs: performance.now() + 60_000,
+    signal: untilEnd(),
+    fails: async shorter => tried.push(shorter) > 0,
+  })
+  expect(tried).toEqual([])
+})
+
 test('a real cluster gets only the faults that its nodes support, and is released after the inspection', async () => {
   const checkNames = twins['ssm-twin']?.described()
   if (!checkNames) throw new Error('there is no twin of SSM')
