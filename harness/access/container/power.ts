@@ -4,7 +4,7 @@ import { dockerContainers, type Containers } from '../../engine/power.ts'
 import { identityOf } from '../../host/process-identity.ts'
 import type { ContainerAccess } from '../../target/target.ts'
 import { eventually } from '../../time/eventually.ts'
-import { enginePower } from '../power/engine.ts'
+import { enginePower, unmute } from '../power/engine.ts'
 import { holdAddresses, startAtOwnAddresses } from '../../engine/attached/addresses.ts'
 import { containerDisks, remountDisks, shutDownDisks } from '../../engine/attached/disks.ts'
 import { ignoring } from '../../engine/attached/docker.ts'
@@ -14,6 +14,8 @@ import { containerControl } from '../../engine/attached/control.ts'
 
 /** The engine registers an exit within a second, unless the host is very busy. */
 const registeredWithin = '60s'
+/** Short, because it delays the thaw. */
+const unmuteLimitMs = 2000
 
 /** `shell` is a root shell in the node's sidecar. */
 export function containerPower(node: ContainerAccess, shell: Shell): Power {
@@ -56,8 +58,11 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
     },
     async thaw(id) {
       if ((await plain.state(id)).frozen) await plain.thaw(id)
-      if ((await sidecar.inspect()).State.Paused) await sidecar.unpause().catch(ignoring(409))
+      await thawSidecar()
     },
+  }
+  async function thawSidecar(): Promise<void> {
+    if ((await sidecar.inspect()).State.Paused) await sidecar.unpause().catch(ignoring(409))
   }
   const { status, requireReturn, off, on, freezer } = enginePower(containers, node.id)
   return {
@@ -68,7 +73,17 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
       await shutDownDisks(node)
     },
     on,
-    freezer,
+    freezer: freezer && {
+      ...freezer,
+      // A resumed node sends at once, such as a gratuitous ARP, so its network returns first. That needs an open
+      // session. Without one, it returns just after the thaw.
+      async thaw(signal) {
+        await thawSidecar()
+          .then(() => shell.run(unmute, { signal, timeoutMs: unmuteLimitMs }))
+          .catch(() => undefined)
+        await freezer.thaw(signal)
+      },
+    },
     disks: containerDisks(node),
     restarter: { ...dockerRestarter(node.socket, node.id), stop: (...given) => containerControl(node).stop(...given) },
   }

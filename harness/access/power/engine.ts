@@ -29,7 +29,7 @@ const mute = `rules='add table ${muteTable}'; ${eachLink} for hook in ingress eg
 // Mute all links at once: a node that sees its first link go down would hand its role over through the second.
 const muteAnyhow = `{ ${mute} || iptables -I OUTPUT ! -o lo -j DROP; } 2>/dev/null`
 const losePower = `${muteAnyhow}; ${linksDown}; [ ! -e ${losePowerPath} ] || exec ${losePowerPath}`
-const unmute = `nft delete table ${muteTable} 2>/dev/null; exit 0`
+export const unmute = `nft delete table ${muteTable} 2>/dev/null; exit 0`
 
 const schema = z.strictObject({
   driver: z.literal('engine').describe('`engine` controls the containers that `haywire lab up` started.'),

@@ -36,7 +36,8 @@ export const freezeNodeKind: FaultKind<FreezeNode> = {
   what: 'Freezes a whole node, like a suspended virtual machine, and later resumes it.',
   details:
     'Nothing runs on the node meanwhile, and no state is lost. Healing advances its clock by the lost time. A ' +
-    "container's kernel keeps running on the host, so its network is also cut, until 0.1 s after the thaw.",
+    "container's kernel keeps running on the host, so its network is also cut. The network returns just before " +
+    'the thaw (on a twin, 0.1 s after).',
   effect: () => 'frozen',
   needs: ['root-shell', 'freezer'],
   step: { make: node => freezeNode(node) },
