@@ -1,7 +1,7 @@
 // A command on a node goes on if Haywire stops waiting, and could take effect after its undo. So a heal waits for it.
 import { AccessError, quote } from './access.ts'
 
-/** Whether a command or request got no answer, so that it may have taken effect, or may yet do so. */
+/** Whether a command or request timed out or broke off, so that it may have taken effect, or may yet do so. */
 export function isUnanswered(error: unknown): boolean {
   return error instanceof AccessError && ['broken', 'timeout'].includes(error.kind)
 }

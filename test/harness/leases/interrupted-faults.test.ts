@@ -51,7 +51,8 @@ test('the start waits for a stop that goes on after its timeout', async () => {
   const access = withSources({ target, root: () => localShell })
   const leases = new Leases({ access, ...runFiles(), kinds: { 'stop-node': stopNodeKind } })
   const stop = { command: `setsid sh -c 'sleep 2; echo stopped >>${log}' & wait`, timeout: '1s' }
-  await expect(leases.inject(stopNode(node, { stop, start: `echo started >>${log}` }))).rejects.toThrow('timed out after 1 s')
+  const fault = stopNode(node, { stop, start: `echo started >>${log}` })
+  await expect(leases.inject(fault)).rejects.toThrow('timed out after 1 s')
   expect(readFileSync(log, 'utf8')).toBe('stopped\nstarted\n')
 })
 

@@ -46,10 +46,9 @@ export const inSyncChangeKind: FaultKind<Change> = {
   prove: async () => ({ proven: true, evidence: '`do` exited 0' }),
 
   async heal(change, origin, context) {
-    // If `do` has failed because its name was in use, `undo` would delete what the user had before.
-    if (undoneInScenario.has(change) || (context.unproven === 'failed' && (await isUnchanged(change, origin, context))))
-      return
     await untilActionsEnd(origin, context)
+    // If `do` has failed because its name was in use, `undo` would delete what the user had before.
+    if (undoneInScenario.has(change) || (context.unproven && (await isUnchanged(change, origin, context)))) return
     await undoOnPrimary(change, origin, context)
   },
 
