@@ -1,5 +1,6 @@
 // After `kill -9` of Haywire, its commands on the test host still end, and a heal can wait for that.
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -18,6 +19,7 @@ async function killed(program, names) {
     import { runProgram } from ${JSON.stringify(join(harness, 'access/power/program.ts'))}
     const run = (command, isAction, limitMs = 60_000) =>
       runHere(command, { env: {}, folder: '.', limitMs, isClient: true, isAction })
+    process.on('SIGUSR2', () => process.kill(process.pid, 'SIGKILL'))
     ${program}`
   const haywire = spawn(process.execPath, ['--input-type=module', '-e', script], { cwd: folder, stdio: 'ignore' })
   await expect.poll(() => names.every(name => existsSync(join(folder, name))), patiently).toBe(true)
@@ -25,7 +27,9 @@ async function killed(program, names) {
   const running = () => pids.filter(pid => existsSync(`/proc/${pid}/cwd`))
   onTestFinished(() => running().forEach(pid => process.kill(pid, 'SIGKILL')))
   const dead = identityOf(haywire.pid)
-  haywire.kill('SIGKILL')
+  // A command can make its file before the watcher is told of it. The handler runs only after that.
+  haywire.kill('SIGUSR2')
+  await once(haywire, 'exit')
   return { folder, pids, running, dead }
 }
 
