@@ -55,7 +55,7 @@ const schema = z.object({
       run: z.string().optional(),
       /** how many runs the shrinking took */
       shortenedIn: z.int(),
-      /** time ran out before shrinking finished */
+      /** shrinking did not finish */
       isCut: z.boolean().optional(),
     }),
   ),
@@ -143,7 +143,7 @@ export class Exploration {
 }
 
 export function sayFaults({ sequence, isCut }: Pick<Found, 'sequence' | 'isCut'>): string {
-  return `${saySequence(sequence)}${isCut ? ' (may not be minimal: time ran out)' : ''}`
+  return `${saySequence(sequence)}${isCut ? ' (may not be minimal: shrinking did not finish)' : ''}`
 }
 
 export function isDecided({ verdict, failed }: Tried): boolean {

@@ -99,8 +99,7 @@ export async function tryAll(exploring: Exploring): Promise<void> {
     // A run ends at a failure. The faults after that are neither tested nor its cause.
     const sequence = planned.slice(0, Math.max(1, injected ?? Infinity))
     record.add({ sequence, ...tried, failed: checksOf(failures) })
-    if (failures.length === 0)
-      screen.say(played.verdict === 'pass' ? 'passed' : `inconclusive: ${oneLine(played.why.split('\n')[0] ?? '')}`)
+    if (failures.length === 0) screen.say(sayInconclusive(played) ?? 'passed')
     // If a real cluster was left broken, keep the sequence as it is: shrinking would inject more faults.
     const shrinking = isOffLimits(target, played) ? { ...exploring, untilMs: 0 } : exploring
     // A known failure must not hide another one in the same run.
@@ -137,7 +136,7 @@ async function shrinkToScenario(
       const again = await player.play(`${name}-${n}`, shorter)
       requireHealthy(target, again)
       const same = brokeAgain(again)
-      screen.say(same ? `${same.check} failed again` : 'not reproduced')
+      screen.say(same ? `${same.check} failed again` : (sayInconclusive(again) ?? 'not reproduced'))
       if (same) last = again
       return same !== undefined
     },
@@ -153,8 +152,8 @@ async function shrinkToScenario(
       why: [
         `Found by haywire explore: ${displayId('check', check)} failed.`,
         tries === 0
-          ? `${isCut ? 'There was no time to shrink it' : 'It could not be shrunk'}.`
-          : `Shrunk from ${sequence.length} faults in ${count(tries, 'run')}${isCut ? ', until time ran out' : ''}.`,
+          ? `${isCut ? 'Shrinking did not start' : 'It could not be shrunk'}.`
+          : `Shrunk from ${sequence.length} faults in ${count(tries, 'run')}${isCut ? ', but may not be minimal' : ''}.`,
         record.again(relative('.', join(out, file))),
       ],
     }),
@@ -181,6 +180,10 @@ interface Played extends Pick<ScenarioResult, 'verdict' | 'why'> {
 }
 
 const checksOf = (failures: Failed[]): string[] => failures.map(({ check }) => check)
+
+function sayInconclusive({ verdict, failures, why }: Played): string | undefined {
+  return verdict === 'pass' || failures.length > 0 ? undefined : `inconclusive: ${oneLine(why.split('\n')[0] ?? '')}`
+}
 
 /** An unhealthy or unhealed real cluster gets no more faults. A twin is new for each sequence. */
 function isOffLimits({ real }: OpenTarget, { verdict }: Played): boolean {

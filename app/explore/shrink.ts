@@ -18,7 +18,7 @@ interface ShrinkOptions {
 }
 
 /**
- * Returns the original sequence if no smaller one fails. `isCut` is true if time ran out first. `stopped` is the error
+ * Returns the original sequence if no smaller one fails. `isCut` is true if it did not finish. `stopped` is the error
  * that ended the shrinking, if any.
  */
 export async function shrink({

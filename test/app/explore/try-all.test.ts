@@ -26,6 +26,7 @@ async function explored({
   for (const found of known) record.addFound(found)
   for (const tried of before) record.add(tried)
   const interrupt = new AbortController()
+  const said = []
   const play = async (name, sequence) => {
     if (name === `${seed}-${turns}`) interrupt.abort()
     const checks = breaks(sequence)
@@ -39,13 +40,13 @@ async function explored({
     untilMs: performance.now() + 60_000,
     out,
     interrupts: { interrupted: interrupt.signal, abandoned: untilEnd(), stop: () => undefined },
-    screen: { say: () => undefined },
+    screen: { say: line => said.push(line) },
     record,
     possible,
     all: sequences(possible, 2),
     player: { play },
   })
-  return { ...record.kept, out }
+  return { ...record.kept, out, said }
 }
 
 const has = (sequence, ...kinds) => sequence.some(({ does }) => kinds.includes(does))
@@ -65,6 +66,14 @@ test('each fault first hits the primary by itself, short and long, in the order 
 test('faults with an inconclusive result get one more try', async () => {
   const { tried } = await explored({ turns: 3, possible: ['power-off', 'isolation'], breaks: () => undefined })
   expect(tried.map(isOpening)).toEqual([true, true, false])
+})
+
+test('a shorter sequence without a result is not called "not reproduced"', async () => {
+  const breaks = sequence => (sequence.length === 4 ? ['no-data-loss'] : undefined)
+  const { said } = await explored({ turns: 2, possible: ['power-off', 'isolation'], breaks })
+  const outcomes = said.filter((_, index) => said[index - 1]?.startsWith('trying: '))
+  expect(outcomes).toContain('inconclusive: ')
+  expect(outcomes).not.toContain('not reproduced')
 })
 
 test('an interrupted sequence does not count as a try', async () => {
