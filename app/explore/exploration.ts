@@ -55,7 +55,7 @@ const schema = z.object({
       run: z.string().optional(),
       /** how many runs the shrinking took */
       shortenedIn: z.int(),
-      /** shrinking did not finish */
+      /** it may not be minimal: shrinking did not finish, or a shorter run was inconclusive */
       isCut: z.boolean().optional(),
     }),
   ),
@@ -143,7 +143,7 @@ export class Exploration {
 }
 
 export function sayFaults({ sequence, isCut }: Pick<Found, 'sequence' | 'isCut'>): string {
-  return `${saySequence(sequence)}${isCut ? ' (may not be minimal: shrinking did not finish)' : ''}`
+  return `${saySequence(sequence)}${isCut ? ' (may not be minimal)' : ''}`
 }
 
 export function isDecided({ verdict, failed }: Tried): boolean {

@@ -123,6 +123,7 @@ async function shrinkToScenario(
     together.flatMap(({ check }) => failures.filter(same => same.check === check))[0]
   const { mayLose } = target.described
   let last = played
+  let hasGaps = false
   screen.say(`${checksOf(together).join(' and ')} failed: shrinking the sequence`)
   const shortest = await shrink({
     sequence,
@@ -136,7 +137,9 @@ async function shrinkToScenario(
       const again = await player.play(`${name}-${n}`, shorter)
       requireHealthy(target, again)
       const same = brokeAgain(again)
-      screen.say(same ? `${same.check} failed again` : (sayInconclusive(again) ?? 'not reproduced'))
+      const inconclusive = sayInconclusive(again)
+      screen.say(same ? `${same.check} failed again` : (inconclusive ?? 'not reproduced'))
+      hasGaps ||= inconclusive !== undefined
       if (same) last = again
       return same !== undefined
     },
@@ -144,7 +147,8 @@ async function shrinkToScenario(
   // Use the message of the run that is kept, so that the times match.
   const { check, why } = brokeAgain(last) ?? failure
   const file = `${displayId('check', check)}-${name}.ts`
-  const { tries, isCut } = shortest
+  const { tries } = shortest
+  const isCut = shortest.isCut || hasGaps
   writeFileSync(
     join(out, file),
     scenarioFile(shortest.sequence, {

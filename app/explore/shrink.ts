@@ -18,8 +18,8 @@ interface ShrinkOptions {
 }
 
 /**
- * Returns the original sequence if no smaller one fails. `isCut` is true if it did not finish. `stopped` is the error
- * that ended the shrinking, if any.
+ * Returns the original sequence if no smaller one fails. `isCut` is true if shrinking did not finish. `stopped` is
+ * the error that ended it, if any.
  */
 export async function shrink({
   sequence,

@@ -31,7 +31,8 @@ async function explored({
     if (name === `${seed}-${turns}`) interrupt.abort()
     const checks = breaks(sequence)
     const failures = (checks ?? []).map(check => ({ check, why: `${check} broke` }))
-    return { verdict: failures.length > 0 ? 'fail' : checks ? 'pass' : 'inconclusive', why: '', failures, injected }
+    const verdict = failures.length > 0 ? 'fail' : checks ? 'pass' : 'inconclusive'
+    return { verdict, why: checks ? '' : 'no samples', failures, injected }
   }
   await tryAll({
     target: { name: 'pair', system: pair.system, described: pair, up: () => Promise.reject(new Error('none')) },
@@ -68,12 +69,14 @@ test('faults with an inconclusive result get one more try', async () => {
   expect(tried.map(isOpening)).toEqual([true, true, false])
 })
 
-test('a shorter sequence without a result is not called "not reproduced"', async () => {
-  const breaks = sequence => (sequence.length === 4 ? ['no-data-loss'] : undefined)
-  const { said } = await explored({ turns: 2, possible: ['power-off', 'isolation'], breaks })
+test.each([
+  ['passes', [], 'not reproduced', undefined],
+  ['is inconclusive', undefined, 'inconclusive: no samples', true],
+])('a shorter sequence that %s is reported as that', async (_, others, outcome, isCut) => {
+  const breaks = sequence => (sequence.length === 4 ? ['no-data-loss'] : others)
+  const { said, found } = await explored({ turns: 2, possible: ['power-off', 'isolation'], breaks })
   const outcomes = said.filter((_, index) => said[index - 1]?.startsWith('trying: '))
-  expect(outcomes).toContain('inconclusive: ')
-  expect(outcomes).not.toContain('not reproduced')
+  expect([new Set(outcomes), found[0].isCut]).toEqual([new Set([outcome, 'no-data-loss failed again']), isCut])
 })
 
 test('an interrupted sequence does not count as a try', async () => {
