@@ -1,4 +1,4 @@
-// A resumed machine sends at once, such as a gratuitous ARP. So a user's container needs its network before the thaw.
+// A container's network must return before the thaw, because the node may send a gratuitous ARP immediately.
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -12,9 +12,9 @@ import { untilEnd } from '../../../until-end.ts'
 async function thawed({ hasSession }) {
   const done = []
   const frozen = new Set(['node', 'sidecar'])
-  const engine = createServer(({ method, url }, response) => {
+  const engine = createServer(({ url }, response) => {
     const container = url.startsWith('/containers/db/') ? 'node' : 'sidecar'
-    if (method === 'POST' && frozen.delete(container)) done.push(`${container} thawed`)
+    if (url.includes('/unpause') && frozen.delete(container)) done.push(`${container} thawed`)
     response.writeHead(200).end(JSON.stringify({ State: { Running: true, Paused: frozen.has(container) } }))
   })
   const socket = join(tmpdir(), `haywire-${randomUUID()}.sock`)
@@ -26,6 +26,7 @@ async function thawed({ hasSession }) {
     return { code: 0, stdout: '', stderr: '' }
   }
   await containerPower({ socket, id: 'db', attachment: 'test', networks: [] }, { run }).freezer.thaw(untilEnd())
+  // The network may be restored twice. Only the first time matters.
   return [...new Set(done)]
 }
 
@@ -33,6 +34,6 @@ test('the network returns before the thaw', async () => {
   expect(await thawed({ hasSession: true })).toEqual(['sidecar thawed', 'network back', 'node thawed'])
 })
 
-test('without an open session, it returns after the thaw', async () => {
+test('without an open session, the network returns after the thaw', async () => {
   expect(await thawed({ hasSession: false })).toEqual(['sidecar thawed', 'node thawed', 'network back'])
 })

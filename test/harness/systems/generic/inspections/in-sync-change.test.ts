@@ -127,11 +127,12 @@ test.each([
 
 test.each([
   ['is undone if it has changed the item', 'echo 51 > n2', 'n2'],
-  ["is not undone if it has not, because the undo could delete the user's own item", ':', ''],
+  ["is not undone if the item is unchanged, because the undo could delete the user's own item", ':', ''],
 ])('a change that was interrupted %s', async (_, make, undoneOn) => {
   const { set, get, parts } = await changed({ make, undo: 'echo 50 > n2; echo $HAYWIRE_NODE >> undone' })
   set('undone', '')
-  set('interrupted', get('journal').replace(/(?<="injecting".*\n)[^]*/, ''))
+  // A run that is killed during the change leaves only this much of the journal.
+  set('interrupted', get('journal').match(/[^]*"injecting".*\n/)[0])
   const journal = new Journal(join(parts.journal.path, '../interrupted'))
   const { healed } = await healOpenLeases({ ...parts, journal, by: 'heal' })
   expect([healed.length, get('n2'), get('undone')]).toEqual([1, '50', undoneOn])
