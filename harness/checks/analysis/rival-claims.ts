@@ -20,6 +20,8 @@ export interface Rivals extends TimeWindow {
   successor: string
   /** the fault by which `old` lost the role; absent if it was not deposed, but took a role that another node had */
   fault?: FaultTimeline
+  /** how long the first claim of `old` waited for the end of that fault, as a command does that asks a hung server */
+  silence?: TimeWindow
 }
 
 export type Ability =
@@ -53,7 +55,7 @@ export function rivalsIn(view: ScenarioView, roles: RoleSamples, { a, b, from, t
   )
   const old = fault?.node ?? (termBegan(roles, a, from) <= termBegan(roles, b, from) ? a : b)
   const isStale = fault && !promotedItself(roles, fault, to) && !hadRecovered(view, from)
-  return { old, successor: otherThan(old), from, to, ...(isStale && { fault }) }
+  return { old, successor: otherThan(old), from, to, ...(isStale && { fault, silence: silenceIn(roles, fault, from) }) }
 }
 
 /** Whether the old primary was not deposed after all: it still commits long after its fault, or its rival gives up. */
@@ -130,12 +132,20 @@ export function abilityOf(view: ScenarioView, rivals: Rivals, writes: Writes): A
 }
 
 /** The first part of the overlap that none of these writes speaks for. */
-function firstGapIn({ from, to }: Rivals, failed: Operation[]): TimeWindow | undefined {
+function firstGapIn({ from, to, silence }: Rivals, failed: Operation[]): TimeWindow | undefined {
   const covered = failed.map(({ invoked, completed }) => ({
     from: invoked - writeResolutionMs,
     to: completed + writeResolutionMs,
   }))
-  return without({ from, to: Math.max(to, from + 1) }, covered)[0]
+  return without({ from, to: Math.max(to, from + 1) }, silence ? [silence, ...covered] : covered)[0]
+}
+
+/** An answer that came only with the heal says as little about the time before it as one that timed out. */
+function silenceIn(roles: RoleSamples, fault: FaultTimeline, from: number): TimeWindow | undefined {
+  const answers = answersIn(roles.get(fault.node)).filter(({ t }) => t >= from)
+  const hasWaited =
+    fault.effect === 'hurt' && answers[0]?.t === from && answers.every(({ end }) => end > healBegan(fault))
+  return hasWaited && from < healBegan(fault) ? { from, to: healBegan(fault) } : undefined
 }
 
 /** A shard's primary also refuses the keys of other shards, and its successor shows how many those are. */

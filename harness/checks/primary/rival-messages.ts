@@ -33,14 +33,18 @@ export function describeRivals(view: ScenarioView, claim: JudgedClaim, claimed: 
 export function staleClaimNotes(claims: JudgedClaim[]): string[] {
   const harmless = claims.filter(({ result }) => result === 'harmless')
   return [...Map.groupBy(harmless, ({ old }) => old)].flatMap(([old, own]) => {
-    const [longest] = own.toSorted((a, b) => b.to - b.from - (a.to - a.from))
+    const [longest] = own.toSorted((a, b) => durationOf(b) - durationOf(a))
     if (longest?.ability.kind !== 'one-commits') return []
     return (
-      `${old} still claimed to be primary for ${sayMs(longest.to - longest.from)} beside ${longest.successor}, ` +
+      `${old} still claimed to be primary for ${sayMs(durationOf(longest))} beside ${longest.successor}, ` +
       'but only one of them acknowledged writes at a time ' +
       '(to require that it steps down, set `limits.leaderOverlap`)'
     )
   })
+}
+
+function durationOf({ from, to, silence }: JudgedClaim): number {
+  return to - (silence?.to ?? from)
 }
 
 function sayRequirement(view: ScenarioView, { old, successor, fault }: JudgedClaim): string {

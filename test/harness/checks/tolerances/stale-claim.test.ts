@@ -66,6 +66,18 @@ const restarted: Primaries = {
 }
 const afterRestart = [each('n2', 'ok', 55.5, 57), controlAt(56)]
 
+/** n1 hangs from 10 s to 50 s. Its only answer in that time is a claim that was asked for at 35 s. */
+function hung(answeredAt: number, writes: HistoryEvent[], changes: Primaries = {}): Primaries {
+  const late = sample(35, 'flight', { holds: true }, { node: 'n1', tookMs: (answeredAt - 35) * 1000 })
+  return stale([[late], each('n2', 'ok', 50, 52), controlAt(50.5), writes], {
+    faults: [['hurt', 'n1', 10, 50, 'pause-process']],
+    silent: { n1: [10, 50.2] },
+    ...changes,
+  })
+}
+const afterHang = each('n1', 'fail', 50.5, 52)
+const committing = [...each('n1', 'ok', 40, 41), ...each('n2', 'ok', 40, 41)]
+
 test.each<[string, Primaries, string]>([
   ['refuses every write', stale(refusing), 'pass'],
   ['blocks a write, and passes it on after the heal', stale([...working, direct('n1', 'ok', 11, 52.5)]), 'pass'],
@@ -146,6 +158,13 @@ test.each<[string, Primaries, string]>([
     'pass',
   ],
   ['claims the role as it boots, and commits', stale([...afterRestart, each('n1', 'ok', 55.5, 57)], restarted), 'fail'],
+  ['answers as its hang ends, and refuses', hung(50.1, afterHang), 'pass'],
+  ['answers as its hang ends, and commits', hung(50.1, each('n1', 'ok', 50.5, 52)), 'fail'],
+  ['answers as its hang ends, and is not asked', hung(50.1, []), 'unknown'],
+  ['answers as its hang ends, and committed in it', hung(50.1, [...afterHang, ...committing]), 'fail'],
+  ['answers as its hang ends, within `limits.leaderOverlap`', hung(50.1, [], { limits: { stepDownMs: 3000 } }), 'pass'],
+  ['answers in the middle of its hang', hung(40, afterHang), 'unknown'],
+  ['answers as its partition ends', hung(50.1, afterHang, { faults: [['cut-apart', 'n1', 10, 50]] }), 'unknown'],
 ])('a deposed primary that %s', (_, history, verdict) => {
   expect(verdictOn('one-holder-at-a-time', history).verdict).toBe(verdict)
 })
