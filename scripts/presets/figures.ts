@@ -7,7 +7,7 @@ export interface Attempt {
   ok: boolean
   /** when it ended */
   atMs: number
-  /** the node that a failed write went to, if the client tries them in turn */
+  /** where it went, if the client tries the nodes in turn; for an acknowledgement, only if no other node takes writes */
   node?: string | undefined
 }
 
@@ -35,9 +35,11 @@ export function outageOf(
   if (!longest) throw new Error('the independent client had no write acknowledged')
   const { from, to } = longest
   // The service returned at some time after the last failed attempt began. A write that waits ends when it returns.
-  // A failure on the faulted node does not show that the others were still down.
+  // A failure on the faulted node does not show that the others were still down, nor does one on a read-only standby.
+  const primary = attempts.find(({ ok, atMs }) => ok && atMs === to)?.node
+  const showsOutage = ({ node }: Attempt): boolean => (primary === undefined ? node !== faulted : node === primary)
   const failures = attempts.filter(({ atMs }) => atMs > from && atMs < to)
-  const lastFailureBegan = failures[failures.findLastIndex(({ node }) => node !== faulted) - 1]?.atMs ?? from
+  const lastFailureBegan = failures[failures.findLastIndex(showsOutage) - 1]?.atMs ?? from
   const endErrorMs = failures.length === 0 ? paceMs : to - lastFailureBegan
   const others = attempts.filter(({ ok, atMs, node }) => !ok && atMs < toMs && node !== faulted)
   const partialMs = lastInSeries(to, timesOf(others)) - to

@@ -4,13 +4,20 @@ import { lossOf, outageOf, watchedUntil, type Attempt } from '../../../scripts/p
 
 /**
  * Each character is 100 ms: `+` is an acknowledgement, `L` one of a record that is lost, `x` a failure, and `f` one on
- * the faulted node.
+ * the faulted node. `X` is an acknowledgement by the node of `x` as the only primary, and `s` a failure on its standby.
  */
 function attemptsIn(line: string): Attempt[] {
   return line
     .split('')
     .flatMap((mark, index) =>
-      mark === ' ' ? [] : { record: mark, node: mark, ok: '+L'.includes(mark), atMs: index * 100 },
+      mark === ' '
+        ? []
+        : {
+            record: mark,
+            node: '+L'.includes(mark) ? undefined : mark.toLowerCase(),
+            ok: '+LX'.includes(mark),
+            atMs: index * 100,
+          },
     )
 }
 
@@ -20,6 +27,8 @@ test.for([
   { when: 'writes time out', line: '++++++    x    x+++', ms: 1000, errorMs: 700 },
   { when: 'the last failure is on the faulted node', line: '++++++xfxxf+++', ms: 500, errorMs: 400 },
   { when: 'an earlier failure is on the faulted node', line: '++++++fxxfx+++', ms: 500, errorMs: 300 },
+  { when: 'the last failures are not on the new primary', line: '++++++fsxfsXXX', ms: 500, errorMs: 500 },
+  { when: 'the last failure is on the new primary', line: '++++++xfsfxXXX', ms: 500, errorMs: 300 },
   { when: 'some writes still fail after the first success', line: '++++++xxxxx++x+x+++', ms: 700, errorMs: 500 },
   { when: 'only the faulted node still fails', line: '++++++xxxxx++f+f+++', ms: 500, errorMs: 300 },
   { when: 'a write fails over a second later', line: '++++++xxxxx+++++++++++x+', ms: 500, errorMs: 300 },

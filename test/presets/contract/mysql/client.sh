@@ -18,6 +18,7 @@ fi
 setup='create database if not exists app; create table if not exists app.numbers (n bigint primary key)'
 until query "$setup"; do sleep 1; done
 for ((n = $2; ; n++)); do
-  if query "insert into app.numbers values ($n)"; then echo "ok $n"; else echo "failed $n"; fi
+  node=mysql-$((at + 1))
+  if query "insert into app.numbers values ($n)"; then echo "ok $n $node"; else echo "failed $n $node"; fi
   sleep 0.2
 done
