@@ -7,7 +7,7 @@ export interface Attempt {
   ok: boolean
   /** when it ended */
   atMs: number
-  /** where it went, if the client tries the nodes in turn; for an acknowledgement, only if no other node takes writes */
+  /** Set if the client tries the nodes in turn. On an acknowledgement, it means that no other node takes writes. */
   node?: string | undefined
 }
 

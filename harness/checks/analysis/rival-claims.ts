@@ -20,8 +20,8 @@ export interface Rivals extends TimeWindow {
   successor: string
   /** the fault by which `old` lost the role; absent if it was not deposed, but took a role that another node had */
   fault?: FaultTimeline
-  /** how long the first claim of `old` waited for the end of that fault, as a command does that asks a hung server */
-  silence?: TimeWindow
+  /** the end of that fault, if it is a hang, and the first claim of `old` waited for it */
+  silentUntil?: number
 }
 
 export type Ability =
@@ -55,7 +55,13 @@ export function rivalsIn(view: ScenarioView, roles: RoleSamples, { a, b, from, t
   )
   const old = fault?.node ?? (termBegan(roles, a, from) <= termBegan(roles, b, from) ? a : b)
   const isStale = fault && !promotedItself(roles, fault, to) && !hadRecovered(view, from)
-  return { old, successor: otherThan(old), from, to, ...(isStale && { fault, silence: silenceIn(roles, fault, from) }) }
+  return {
+    old,
+    successor: otherThan(old),
+    from,
+    to,
+    ...(isStale && { fault, silentUntil: silentUntil(roles, fault, from) }),
+  }
 }
 
 /** Whether the old primary was not deposed after all: it still commits long after its fault, or its rival gives up. */
@@ -119,12 +125,13 @@ export function abilityOf(view: ScenarioView, rivals: Rivals, writes: Writes): A
     return { kind: 'only-claims', why: `no write to ${successor}'s own address was acknowledged`, edit: aimingEdit }
   if (isolated) return unreached
   const unable = [...beforeItsFirst, ...afterItsLast]
-  const gap = firstGapIn(rivals, unable)
+  const claimed = { from: lastOfOld ? from : (rivals.silentUntil ?? from), to }
+  const gap = firstGapIn(claimed, unable)
   if (gap) return { kind: 'only-claims', why: `no write shows whether ${old} could commit ${fromTo(gap.from, gap.to)}` }
   const isChance =
     namesServiceNodes(view.run?.target) && mayFailByChance(afterItsLast, [...new Set([...sentTo(successor), worked])])
   const waiting = unable.filter(write => !failedAtOnce(write))
-  if (isChance && firstGapIn(rivals, waiting)) {
+  if (isChance && firstGapIn(claimed, waiting)) {
     const why = `${successor} refused writes too, so ${old} may have got only the keys of other shards`
     return { kind: 'only-claims', why, edit: 'make `write` choose a key of the node if it is given only one' }
   }
@@ -132,20 +139,20 @@ export function abilityOf(view: ScenarioView, rivals: Rivals, writes: Writes): A
 }
 
 /** The first part of the overlap that none of these writes speaks for. */
-function firstGapIn({ from, to, silence }: Rivals, failed: Operation[]): TimeWindow | undefined {
+function firstGapIn({ from, to }: TimeWindow, failed: Operation[]): TimeWindow | undefined {
   const covered = failed.map(({ invoked, completed }) => ({
     from: invoked - writeResolutionMs,
     to: completed + writeResolutionMs,
   }))
-  return without({ from, to: Math.max(to, from + 1) }, silence ? [silence, ...covered] : covered)[0]
+  return without({ from, to: Math.max(to, from + 1) }, covered)[0]
 }
 
-/** An answer that came only with the heal says as little about the time before it as one that timed out. */
-function silenceIn(roles: RoleSamples, fault: FaultTimeline, from: number): TimeWindow | undefined {
+/** An answer that came only with the end of a hang says as little about the time before as one that timed out. */
+function silentUntil(roles: RoleSamples, fault: FaultTimeline, from: number): number | undefined {
+  const resumed = healBegan(fault)
   const answers = answersIn(roles.get(fault.node)).filter(({ t }) => t >= from)
-  const hasWaited =
-    fault.effect === 'hurt' && answers[0]?.t === from && answers.every(({ end }) => end > healBegan(fault))
-  return hasWaited && from < healBegan(fault) ? { from, to: healBegan(fault) } : undefined
+  const hasWaited = answers[0]?.t === from && from < resumed && answers.every(({ end }) => end > resumed)
+  return fault.fault === 'pause-process' && hasWaited ? resumed : undefined
 }
 
 /** A shard's primary also refuses the keys of other shards, and its successor shows how many those are. */

@@ -43,8 +43,8 @@ export function staleClaimNotes(claims: JudgedClaim[]): string[] {
   })
 }
 
-function durationOf({ from, to, silence }: JudgedClaim): number {
-  return to - (silence?.to ?? from)
+function durationOf({ from, to, silentUntil = from }: JudgedClaim): number {
+  return to - silentUntil
 }
 
 function sayRequirement(view: ScenarioView, { old, successor, fault }: JudgedClaim): string {

@@ -76,6 +76,7 @@ function hung(answeredAt: number, writes: HistoryEvent[], changes: Primaries = {
   })
 }
 const afterHang = each('n1', 'fail', 50.5, 52)
+const committingAlone = [...each('n1', 'ok', 40, 41), ...direct('n2', 'fail', 49.9)]
 const committing = [...each('n1', 'ok', 40, 41), ...each('n2', 'ok', 40, 41)]
 
 test.each<[string, Primaries, string]>([
@@ -163,6 +164,12 @@ test.each<[string, Primaries, string]>([
   ['answers as its hang ends, and is not asked', hung(50.1, []), 'unknown'],
   ['answers as its hang ends, and committed in it', hung(50.1, [...afterHang, ...committing]), 'fail'],
   ['answers as its hang ends, within `limits.leaderOverlap`', hung(50.1, [], { limits: { stepDownMs: 3000 } }), 'pass'],
+  ['answers as its hang ends, and alone committed in it', hung(50.1, [...afterHang, ...committingAlone]), 'unknown'],
+  [
+    'answers as its slow disk recovers',
+    hung(50.1, afterHang, { faults: [['hurt', 'n1', 10, 50, 'disk-latency']] }),
+    'unknown',
+  ],
   ['answers in the middle of its hang', hung(40, afterHang), 'unknown'],
   ['answers as its partition ends', hung(50.1, afterHang, { faults: [['cut-apart', 'n1', 10, 50]] }), 'unknown'],
 ])('a deposed primary that %s', (_, history, verdict) => {
