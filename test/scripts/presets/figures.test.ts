@@ -7,18 +7,16 @@ import { lossOf, outageOf, watchedUntil, type Attempt } from '../../../scripts/p
  * the faulted node. `X` is an acknowledgement by the node of `x` as the only primary, and `s` a failure on its standby.
  */
 function attemptsIn(line: string): Attempt[] {
-  return line
-    .split('')
-    .flatMap((mark, index) =>
-      mark === ' '
-        ? []
-        : {
-            record: mark,
-            node: '+L'.includes(mark) ? undefined : mark.toLowerCase(),
-            ok: '+LX'.includes(mark),
-            atMs: index * 100,
-          },
-    )
+  return line.split('').flatMap((mark, index) =>
+    mark === ' '
+      ? []
+      : {
+          record: mark,
+          node: '+L'.includes(mark) ? undefined : mark.toLowerCase(),
+          ok: '+LX'.includes(mark),
+          atMs: index * 100,
+        },
+  )
 }
 
 test.for([
