@@ -54,10 +54,12 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
 /** If a sequence did not pass, its faults get one more try, except those already found to cause a failure. */
 function wasTriedAlone(kind: KindName, { kept: { tried, found } }: Exploration): boolean {
   const isAlone = (move: Move, index: number): boolean => move.does === kind && hitsPrimary(move, index)
-  const tries = tried.filter(
-    ({ sequence, verdict }) =>
-      verdict !== 'interrupted' && sequence.some((move, index) => isAlone(move, index) && move.forS === longest),
-  )
+  const tries = tried.filter(({ sequence, verdict }) => {
+    // A fault that cannot be injected ends its sequence before its long turn.
+    const isLastTurn = (move: Move, index: number): boolean =>
+      move.forS === longest || (verdict !== 'pass' && index === sequence.length - 1)
+    return verdict !== 'interrupted' && sequence.some((move, index) => isAlone(move, index) && isLastTurn(move, index))
+  })
   return (
     tries.length > 1 ||
     tries.some(({ verdict }) => verdict === 'pass') ||

@@ -96,7 +96,7 @@ export async function tryAll(exploring: Exploring): Promise<void> {
     screen.say(`${turn + 1}: ${saySequence(planned)}`)
     const played = await player.play(name, planned)
     const { failures, injected, ...tried } = played
-    // A run ends at a failure. The faults after that are neither tested nor its cause.
+    // A run ends at a failure, or at a fault that cannot be injected. Later faults are neither tested nor its cause.
     const sequence = planned.slice(0, Math.max(1, injected ?? Infinity))
     record.add({ sequence, ...tried, failed: checksOf(failures) })
     if (failures.length === 0) screen.say(sayInconclusive(played) ?? 'passed')
@@ -178,7 +178,7 @@ async function shrinkToScenario(
 
 interface Played extends Pick<ScenarioResult, 'verdict' | 'why'> {
   failures: Failed[]
-  /** how many faults were requested, if it failed */
+  /** how many faults were requested, unless it passed */
   injected?: number
   run?: string
 }
@@ -239,14 +239,13 @@ class Player {
     // A run-wide check can fail although the scenario passed.
     const { verdict, why } = ended.verdict === 'pass' ? { ...result, why: sayReasons(result.reasons) } : ended
     const failed = failuresOf({ verdict, why, failures: [...ended.failures, ...failuresIn(result.runChecks)] })
-    const history = failed.length > 0 ? readHistory(join(runDir, 'history.jsonl')) : []
+    const history = verdict === 'pass' ? [] : readHistory(join(runDir, 'history.jsonl'))
     if (verdict === 'pass') for (const path of [runDir, file]) rmSync(path, { recursive: true, force: true })
     return {
       verdict,
       why,
       failures: earliestFirst(failed, history),
-      ...(failed.length > 0 && { injected: faultStartsIn(history).length }),
-      ...(verdict === 'pass' ? {} : { run: relative(out, runDir) }),
+      ...(verdict === 'pass' ? {} : { injected: faultStartsIn(history).length, run: relative(out, runDir) }),
     }
   }
 }

@@ -32,7 +32,7 @@ async function explored({
     const checks = breaks(sequence)
     const failures = (checks ?? []).map(check => ({ check, why: `${check} broke` }))
     const verdict = failures.length > 0 ? 'fail' : checks ? 'pass' : 'inconclusive'
-    return { verdict, why: checks ? '' : 'no samples', failures, injected }
+    return { verdict, why: checks ? '' : 'no samples', failures, ...(verdict !== 'pass' && { injected }) }
   }
   await tryAll({
     target: { name: 'pair', system: pair.system, described: pair, up: () => Promise.reject(new Error('none')) },
@@ -170,4 +170,12 @@ test('faults that a failed run never reached are not tested, and are not kept as
   const breaks = sequence => (sequence.length === 4 ? ['a'] : [])
   const { tried, found } = await explored({ turns: 1, possible, breaks, injected: 1 })
   expect([tried[0].sequence, found[0].sequence]).toEqual([[first], [first]])
+})
+
+test('a fault that cannot be injected gets two tries, and the faults after it still get theirs', async () => {
+  const possible = ['power-off', 'isolation']
+  const [refused, other] = new Set(faultsOf((await explored({ turns: 1, possible })).tried))
+  const breaks = sequence => (has(sequence, refused) ? undefined : [])
+  const { tried } = await explored({ turns: 3, possible, breaks, injected: 1 })
+  expect(tried.map(one => faultsOf([one]))).toEqual([[refused], [refused], [other, other]])
 })
