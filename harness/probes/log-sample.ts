@@ -64,7 +64,7 @@ export interface Mark {
   /** the journal's newest entry, and the node's clocks: together they date lines despite a clock jump */
   cursor?: string | null
   clocks?: { boot: string; bootedMs: number }
-  files: Record<string, [inode: number, size: number] | null>
+  files: Record<string, [inode: number, size: number, checksum?: number] | null>
   /** by log */
   usualPerSecond: Record<string, number>
 }

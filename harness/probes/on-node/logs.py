@@ -14,6 +14,7 @@ import subprocess
 import sys
 import threading
 import time
+import zlib
 
 # Nothing else is wanted of an entry; before systemd 236 each comes whole.
 FIELDS = ['--output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,_COMM,_PID,_SYSTEMD_UNIT']
@@ -23,6 +24,8 @@ EPOCH = [True]
 PERIOD_BYTES = 1000000
 LINE_CHARACTERS = 100000
 READ_S = 20
+# A file that was emptied may have grown past its mark again, so the mark has a checksum of this many bytes before it.
+CHECKED_BYTES = 4096
 # The usual rate of a log is measured over this time. A file's lines may have no dates, so it is watched instead.
 USUAL_JOURNAL_S = 10
 USUAL_FILE_S = 0.5
@@ -183,7 +186,7 @@ def file_log(path, mark, since_ns=0, moments=()):
 
     try:
         status = os.stat(path)
-        goes_on = mark is None or mark[0] == status.st_ino and mark[1] <= status.st_size
+        goes_on = mark is None or mark[0] == status.st_ino and mark[1] <= status.st_size and mark[2] == checksum(path, mark[1])
         told['anew'] = not goes_on
         if mark and mark[0] != status.st_ino:
             for name in renamed(path, mark):
@@ -239,9 +242,19 @@ def journals(mark, options):
 def stands(path):
     try:
         status = os.stat(path)
-        return [status.st_ino, status.st_size]
+        return [status.st_ino, status.st_size, checksum(path, status.st_size)]
     except EnvironmentError:
         return None
+
+
+def checksum(path, end):
+    # A pipe has no size, and opening it would block.
+    if end == 0:
+        return 0
+    with open(path, 'rb') as file:
+        start = max(0, end - CHECKED_BYTES)
+        file.seek(start)
+        return zlib.crc32(file.read(end - start))
 
 
 def started_ns():

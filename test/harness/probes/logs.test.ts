@@ -263,6 +263,15 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
     expect(told(said, 1)).toMatchObject({ anew: false })
   })
 
+  test.skipIf(program === '')('a file that was emptied is read from its start, even if it is longer by now', () => {
+    writeFileSync(join(folder, 'log'), 'old line\n')
+    const [since] = onNode({})
+    writeFileSync(join(folder, 'log'), 'PANIC now\nnew line\n')
+    const said = onNode({ since })
+    expect(said.slice(1).map(({ text }) => text)).toEqual(['PANIC now', 'new line'])
+    expect(told(said, 1)).toMatchObject({ anew: true })
+  })
+
   test.skipIf(program === '')('a new or replaced file is read from its start', () => {
     const [none] = onNode({})
     writeFileSync(join(folder, 'log'), 'new\n')
