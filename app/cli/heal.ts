@@ -13,7 +13,7 @@ import { Journal, noted, openLeases } from '../../harness/leases/journal.ts'
 import { healingLimitMs } from '../../harness/leases/limits.ts'
 import { isAlive, type ProcessIdentity } from '../../harness/host/process-identity.ts'
 import { readRunContext } from '../../harness/run-context.ts'
-import { registeredRuns, unregisterRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
+import { registeredRuns, registerRun, unregisterRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { healingOf } from '../run/healing.ts'
 import { holdLab } from '../run/hold-lab.ts'
@@ -128,12 +128,13 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
   }
   const { contextPath } = healingFilesOf(entry)
   if (!existsSync(contextPath)) {
-    unregisterRun(entry)
+    registerRun({ ...entry, wasMissing: true })
     return {
       healed: [],
       left: [
-        `${run}: its folder is gone (${contextPath}), so Haywire no longer knows its faults and has stopped ` +
-          `tracking it. Check the nodes of ${entry.target} for nft tables and timers named haywire_…`,
+        `${run}: its folder is gone (${dirname(contextPath)}), so Haywire does not know its faults. Put it back, and ` +
+          `run \`haywire heal\` again. If you cannot, check ${entry.target} for nodes that are off, stopped services, ` +
+          'test data, and nft tables and timers named haywire_…',
       ],
     }
   }

@@ -1,6 +1,6 @@
 // Lists the runs that may need healing. Each has a small file in the user's state directory until it ends cleanly.
 import { hash } from 'node:crypto'
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ProcessIdentity } from './process-identity.ts'
 import { readIfThere } from './read-file.ts'
@@ -17,6 +17,8 @@ export interface RegisteredRun {
   guardian?: ProcessIdentity
   /** it was interrupted, and exits once it has healed */
   stopping?: true
+  /** `haywire heal` has reported that its folder is gone, so it is listed only if that is back */
+  wasMissing?: true
 }
 
 export function registerRun(entry: RegisteredRun): void {
@@ -37,7 +39,9 @@ export function unregisterRun(entry: Pick<RegisteredRun, 'run' | 'contextPath'>)
 }
 
 export function registeredRuns(): RegisteredRun[] {
-  return files().map(name => JSON.parse(readFileSync(join(directory(), name), 'utf8')) as RegisteredRun)
+  return files()
+    .map(name => JSON.parse(readFileSync(join(directory(), name), 'utf8')) as RegisteredRun)
+    .filter(({ wasMissing, contextPath }) => !wasMissing || existsSync(contextPath))
 }
 
 function files(): string[] {
