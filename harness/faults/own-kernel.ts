@@ -1,5 +1,5 @@
 // Guards the faults that change a kernel. In a container they would hit its host, and on this machine Haywire itself.
-import { readFileSync, statSync } from 'node:fs'
+import { readFileSync, readlinkSync, statSync } from 'node:fs'
 import type { FaultContext, WhyNot } from '../fault.ts'
 import { hasContainers, type Target } from '../target/target.ts'
 import { asRoot } from './on-node.ts'
@@ -41,9 +41,22 @@ export async function requireOwnKernel(
   return ownBootIn(await asRoot(node, survey, context), node, hostKernel())
 }
 
+/** Why the node must not be shut down, if it is known to be the machine that Haywire runs on, also in a container. */
+export async function whyNotOtherMachine(
+  node: string,
+  context: Pick<FaultContext, 'access' | 'signal'>,
+): Promise<string | undefined> {
+  if (isInContainers(context.access.target)) return undefined
+  const printed = await asRoot(node, survey, context).catch(() => '')
+  const { boot } = hostKernel()
+  const ours = [firstNamespaces.pid, readlinkSync('/proc/self/ns/pid')]
+  const isOwn = boot !== undefined && factIn(printed, 'boot') === boot && ours.includes(factIn(printed, 'pid') ?? '')
+  return isOwn ? `${node} is the machine that Haywire runs on` : undefined
+}
+
 /** The boot id in the output of the survey. Throws unless that shows a kernel of the node's own. */
 export function ownBootIn(printed: string, node: string, host: HostKernel): string {
-  const fact = (name: string): string | undefined => new RegExp(`^${name} (\\S.*)$`, 'm').exec(printed)?.[1]?.trim()
+  const fact = (name: string): string | undefined => factIn(printed, name)
   const cannotTell = (why: string): Error => new Error(`cannot tell whether ${node} has a kernel of its own: ${why}`)
   const known = (name: string, called: string): string => {
     const value = fact(name)
@@ -83,6 +96,10 @@ export function onlyInBoot(boot: string): string {
 export function inspected<Found>(found: Found | undefined): Found {
   if (found === undefined) throw new Error('the kernel has not been inspected: call prepare first')
   return found
+}
+
+function factIn(printed: string, name: string): string | undefined {
+  return new RegExp(`^${name} (\\S.*)$`, 'm').exec(printed)?.[1]?.trim()
 }
 
 function hostKernel(): HostKernel {

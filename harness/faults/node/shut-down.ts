@@ -7,6 +7,7 @@ import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { powerOffKind, plannedPowerOff } from './power-off.ts'
 import type { PowerOff } from '../kubernetes/worker-power-off.ts'
+import { whyNotOtherMachine } from '../own-kernel.ts'
 import { rootRuns } from '../planned.ts'
 import { hasContainers, isSwitchedByHand } from '../../target/target.ts'
 
@@ -47,6 +48,14 @@ export const shutDownKind: FaultKind<PowerOff> = {
       genericOnly: true,
     },
   ],
+
+  hazards: () => [whyNotOtherMachine],
+
+  async prepare(parameters, node, context) {
+    const why = await whyNotOtherMachine(node, context)
+    if (why !== undefined) throw new Error(why)
+    return (await powerOffKind.prepare?.(parameters, node, context)) ?? parameters
+  },
 
   async inject(_parameters, node, { access, signal, stopped }) {
     const container = access.container?.(node)

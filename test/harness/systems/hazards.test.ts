@@ -12,6 +12,7 @@ import { throttleCpu, throttleCpuKind } from '../../../harness/faults/node/throt
 import { whyNotThrottle } from '../../../harness/faults/node/real-time.ts'
 import { shutDown, shutDownKind } from '../../../harness/faults/node/shut-down.ts'
 import { databaseDamaged, databaseDamagedKind } from '../../../harness/systems/expressway/faults/database-damaged.ts'
+import { localShell } from '../../local-shell.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { untilEnd } from '../../until-end.ts'
 import { inject, noSandbox, sandbox, type Sandbox } from '../faults/sandbox.ts'
@@ -79,6 +80,18 @@ printf '#!/bin/sh\\necho CPUQuotaPerSecUSec=infinity' > /run/bin/systemctl; chmo
     const { access } = await withKernel('# CONFIG_RT_GROUP_SCHED is not set')
     expect(await whyNotThrottle(node, { access, signal: untilEnd() })).toBeUndefined()
   })
+})
+
+test('the machine that Haywire runs on is not shut down, but a container on it may be', async () => {
+  const whyNot = edit => {
+    const run = (command, options) =>
+      localShell.run(command, options).then(ran => ({ ...ran, stdout: edit(ran.stdout) }))
+    const access = new MemoryCluster({ root: { run }, target: { ...memoryTarget, twin: false, power: undefined } })
+    return shutDownKind.hazards(access.target)[0](node, { access, signal: untilEnd() })
+  }
+  expect(await whyNot(printed => printed)).toBe(`${node} is the machine that Haywire runs on`)
+  expect(await whyNot(printed => printed.replace(/^pid .*/m, 'pid pid:[1]'))).toBeUndefined()
+  expect(await whyNot(printed => printed.replace(/^boot .*/m, 'boot other'))).toBeUndefined()
 })
 
 test('a node without systemctl is not waited for to shut down', async () => {
