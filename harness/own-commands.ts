@@ -14,7 +14,7 @@ import {
   type Target,
   type TargetNode,
 } from './target/target.ts'
-import { asAction, untilEnded } from './running-actions.ts'
+import { asAction, isUnanswered, stillRuns, untilEnded } from './running-actions.ts'
 import type { Purpose } from './source-result.ts'
 import { readSecret } from './host/read-secret.ts'
 import { withSecretRead } from './host/kubernetes-secrets.ts'
@@ -70,15 +70,28 @@ tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
 }
 
 /**
- * For a heal: waits for the commands of an interrupted fault that still run on a node with a shell. Neither a command
- * that hangs nor a node that is unreachable may prevent the undo.
+ * Runs an undo once the commands of an interrupted fault have ended on a node with a shell. Neither a command that
+ * hangs nor a node that is unreachable may prevent the undo. But such a command may yet take effect, so the heal fails.
  */
-export async function untilActionsEnd(node: string, context: FaultContext, timeoutMs = actionLimitMs): Promise<void> {
-  const { access, signal, lease, unproven } = context
-  if (unproven !== 'interrupted' || lacksShell(access.target, node)) return
-  await shellOn(access, node)
-    .run(untilEnded('action', lease), { signal, timeoutMs })
-    .catch(() => signal.throwIfAborted())
+export async function afterActions<Result>(
+  { node, timeoutMs = actionLimitMs }: { node: string; timeoutMs?: number | undefined },
+  { access, signal, lease, unproven }: FaultContext,
+  undo: () => Promise<Result>,
+): Promise<Result> {
+  if (unproven !== 'interrupted' || lacksShell(access.target, node)) return undo()
+  const exitsZero = (script: string, limitMs?: number): Promise<boolean> =>
+    shellOn(access, node)
+      .run(script, { signal, timeoutMs: limitMs })
+      .then(({ code }) => code === 0)
+  const mayRun = await exitsZero(untilEnded('action', lease), timeoutMs).then(hasEnded => !hasEnded, isUnanswered)
+  const outlasts = mayRun && (await exitsZero(stillRuns('action', lease)).catch(() => false))
+  signal.throwIfAborted()
+  const result = await undo()
+  if (!outlasts) return result
+  throw new Error(
+    `its command has outlasted its timeout on ${node}, and may take effect after the undo. ` +
+      `Wait until the process with the argument haywire-action-${lease} has ended, and run \`haywire heal\``,
+  )
 }
 
 /** Some CLIs exit 0 when they are busy. Only the last line counts, because a script may have tried again. */

@@ -17,6 +17,11 @@ export function asAction(command: string, lease: string | undefined): string {
 
 /** A script that ends when no process has `haywire-KIND-LEASE` among its arguments. */
 export function untilEnded(kind: 'action' | 'upgrade', lease: string): string {
+  return `while ${stillRuns(kind, lease)}; do sleep 0.2; done`
+}
+
+/** A shell condition that holds while there is such a process. */
+export function stillRuns(kind: 'action' | 'upgrade', lease: string): string {
   // In this form, the pattern does not match its own command line.
-  return `while grep -qsa ${quote(`haywire-${kind}[-]${lease}`)} /proc/[0-9]*/cmdline; do sleep 0.2; done`
+  return `grep -qsa ${quote(`haywire-${kind}[-]${lease}`)} /proc/[0-9]*/cmdline`
 }

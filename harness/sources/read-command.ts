@@ -1,6 +1,6 @@
 // Runs the command of a source, on a node or on this host, and returns what it printed.
 import { randomUUID } from 'node:crypto'
-import { quote, type Access } from '../access.ts'
+import { AccessError, quote, type Access } from '../access.ts'
 import { bounded, boundedExtraMs } from '../bounded-command.ts'
 import { runHere } from '../host/commands.ts'
 import { clientVariables, forTestHost, userShellOn } from '../own-commands.ts'
@@ -46,11 +46,15 @@ export async function readOnNode(
   // Files, because a process that it leaves behind would keep a pipe open.
   const acting = `said=$(mktemp -d) || { echo "${mark} 125"; exit; }; ${run} >"$said/out" 2>"$said/errors"; code=$?
 tail -c ${mostCharacters} "$said/out"; tail -c 4096 "$said/errors" >&2; rm -r "$said"; echo "${mark} $code"`
-  const { stdout, stderr } = await userShellOn(access, place.node?.name ?? '').run(
-    `export ${variables.join(' ')}
-${isAction ? acting : reading}`,
-    { signal, timeoutMs: limitS * 1000 + boundedExtraMs },
-  )
+  const script = `export ${variables.join(' ')}\n${isAction ? acting : reading}`
+  const name = place.node?.name ?? ''
+  const { stdout, stderr } = await userShellOn(access, name)
+    .run(script, { signal, timeoutMs: limitS * 1000 + boundedExtraMs })
+    .catch((error: unknown) => {
+      // Its message would quote this script, and the longer timeout.
+      if (!isAction || !(error instanceof AccessError) || error.kind !== 'timeout') throw error
+      throw new AccessError('timeout', `${name}: the command did not finish within ${limitS} s, and may still run`)
+    })
   const [text = '', code] = stdout.split(new RegExp(`${mark} (\\d+)\\r?\\n`))
   if (code === undefined) return { text: '', failure: tooMuch, unanswered: true }
   return withFailedLine({ text, errors: stderr, ...failureOf(Number(code), exitCode, limitS) })

@@ -37,7 +37,7 @@ export interface CustomFault {
 export type Field = keyof CustomFault['commands']
 
 /** A fault with its victim. */
-export interface Aimed<Context = Pick<FaultContext, 'access' | 'signal'>> {
+export interface Aimed<Context = Pick<FaultContext, 'access' | 'signal'> & { lease?: string }> {
   fault: CustomFault
   node: string
   context: Context

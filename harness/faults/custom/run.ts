@@ -124,7 +124,7 @@ export async function runAsRoot(
 }
 
 function asSource(called: Field, step: FaultSource, { fault, node, context }: Aimed): Parameters<typeof readSource> {
-  const { access, signal } = context
+  const { access, signal, lease } = context
   const { on: _on, negated: _negated, ...source } = step
   const runsOn = machineFor(step, fault, node)
   const machine = nodeOf(access.target, runsOn)
@@ -132,6 +132,15 @@ function asSource(called: Field, step: FaultSource, { fault, node, context }: Ai
   const isInShell = machine && !source.answers && goesToShell(source, access.target, machine)
   return [
     isInShell ? { ...source, command: inShell(expectsText(source) ? command : ableToFail(command)) } : source,
-    { access, signal, called, node, runsOn, variables: currentEnv({ fault, node, context }), limitMs: fault.timeoutMs },
+    {
+      access,
+      signal,
+      lease,
+      called,
+      node,
+      runsOn,
+      variables: currentEnv({ fault, node, context }),
+      limitMs: fault.timeoutMs,
+    },
   ]
 }

@@ -1,11 +1,12 @@
 // Injects and undoes a user's fault that has no undo timer: by a console, a URL, a page, this host or a person.
 import { isUnanswered } from '../../running-actions.ts'
 import type { FaultContext } from '../../fault.ts'
+import { afterActions } from '../../own-commands.ts'
 import { isAttended, NotAttested } from '../../person.ts'
 import { withVariables } from '../../text/variables.ts'
 import { limited } from '../../time/deadline.ts'
 import { askUntilSeen } from '../../by-hand.ts'
-import { taskOf, variablesFor, type Aimed } from './parameters.ts'
+import { machineFor, taskOf, variablesFor, type Aimed } from './parameters.ts'
 import { act, observe, until, untilItHolds, type ProofField } from './run.ts'
 import { CommandRefused } from '../../source.ts'
 
@@ -29,7 +30,14 @@ export async function injectUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
   })
 }
 
-export async function healUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
+export function healUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
+  const { fault, node, context } = aimed
+  const { inject } = fault.commands
+  if (typeof inject !== 'object' || inject.command === undefined) return undo(aimed)
+  return afterActions({ node: machineFor(inject, fault, node), timeoutMs: fault.timeoutMs }, context, () => undo(aimed))
+}
+
+async function undo(aimed: Aimed<FaultContext>): Promise<void> {
   const { fault, context } = aimed
   // Haywire cannot end a command that still runs elsewhere, and it could cause the fault after the undo.
   if (context.unproven === 'interrupted' && !taskOf(fault.commands.inject)) await untilItHolds('prove', aimed)

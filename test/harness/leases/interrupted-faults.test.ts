@@ -1,5 +1,5 @@
 // A fault that was interrupted may still take effect. Its undo must come after that, or the node stays down.
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { AccessError } from '../../../harness/access.ts'
@@ -54,6 +54,33 @@ test('the start waits for a stop that goes on after its timeout', async () => {
   const fault = stopNode(node, { stop, start: `echo started >>${log}` })
   await expect(leases.inject(fault)).rejects.toThrow('timed out after 1 s')
   expect(readFileSync(log, 'utf8')).toBe('stopped\nstarted\n')
+})
+
+test("the start waits until a standby's health shows a stop that goes on after its timeout", async () => {
+  const log = join(temporaryFolder(), 'log')
+  const target = { ...memoryTarget, onNodes: { holds: 'false', whole: `! grep -qs stopped ${log}` } }
+  const access = withSources({ target, root: () => localShell })
+  const leases = new Leases({ access, ...runFiles(), kinds: { 'stop-node': stopNodeKind } })
+  const stop = { command: `setsid sh -c 'sleep 2; echo stopped >>${log}' & wait`, timeout: '1s' }
+  const fault = stopNode(node, { stop, start: `echo started >>${log}` })
+  await expect(leases.inject(fault)).rejects.toThrow('timed out after 1 s')
+  expect(readFileSync(log, 'utf8')).toBe('stopped\nstarted\n')
+})
+
+test('a command that outlasts the wait gets its undo, but is not healed until it has ended', async () => {
+  const [log, end] = ['log', 'end'].map(name => join(temporaryFolder(), name))
+  const access = withSources({ target: { ...memoryTarget, onNodes: { holds: 'false' } }, root: () => localShell })
+  const command = `trap '' TERM; touch ${log}; until [ -e ${end} ]; do sleep 0.1; done; echo stopped >>${log}`
+  const parameters = { stop: { command, timeout: '1s' }, start: `echo started >>${log}` }
+  const injected = stopNodeKind.inject(parameters, node, contextFor(access)).catch(() => undefined)
+  await until(() => existsSync(log))
+  const heal = () => stopNodeKind.heal(parameters, node, contextFor(access, { unproven: 'interrupted' }))
+  const first = await heal().catch(error => error.message)
+  writeFileSync(end, '')
+  await injected
+  await heal()
+  expect(first).toMatch(/^its command has outlasted its timeout on primary-node, and may take effect after the undo/)
+  expect(readFileSync(log, 'utf8')).toBe('started\nstopped\nstarted\n')
 })
 
 test('the undo of a change waits for its `do`', async () => {

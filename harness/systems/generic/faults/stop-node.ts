@@ -5,7 +5,7 @@ import { proofOf, serviceWithin } from '../../../faults/on-node.ts'
 import { runsAs } from '../../../faults/process/processes.ts'
 import { noteTimedOutUnits } from '../../../faults/process/timed-out-units.ts'
 import { message } from '../../../message.ts'
-import { nodeOf, actionLimitMs, untilActionsEnd } from '../../../own-commands.ts'
+import { nodeOf, actionLimitMs, afterActions } from '../../../own-commands.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { isPrimaryOfAny, explainedWord, type ExplainedWord } from '../on-nodes.ts'
 import { serviceCalled } from '../services.ts'
@@ -32,6 +32,8 @@ interface StopNode {
   start: SourceLike
   /** set by `prepare` if neither the node's role nor the answer to `stop` could show the stop */
   provenByHealth?: true
+  /** set by `prepare` for a healthy standby, whose role does not show when an interrupted stop has ended */
+  wasStandby?: true
   /** the target's services; after `prepare`, only those that were running */
   services?: string[]
 }
@@ -68,15 +70,16 @@ export const stopNodeKind: FaultKind<StopNode> = {
   ],
 
   async prepare({ services = [], ...commands }, node, context) {
-    const before = showsSuccess(commands.stop, node, context) ? undefined : await wordOf(node, context)
-    const isStandby = before && !isPrimaryOfAny(before)
-    if (isStandby && !before.whole)
+    const before = await wordOf(node, context)
+    const provenByHealth = !isPrimaryOfAny(before) && !showsSuccess(commands.stop, node, context)
+    if (provenByHealth && !before.whole)
       throw new Error(
         `nothing could prove the stop of ${node}, which is not primary: add \`expect\` to \`onNodes.stop\``,
       )
     return {
       ...commands,
-      ...(isStandby && { provenByHealth: true }),
+      ...(provenByHealth && { provenByHealth }),
+      ...(isPrimaryOfAny(before) === false && before.whole && { wasStandby: true }),
       services: await thoseThatRun(services, node, context),
     }
   },
@@ -110,18 +113,10 @@ export const stopNodeKind: FaultKind<StopNode> = {
       ),
     ),
 
-  async heal(parameters, node, context) {
-    const { stop, start } = parameters
-    if (longForm(stop).command !== undefined) await untilActionsEnd(node, context, timeoutOf(stop))
-    // A stop may go on after its command has ended, and would then take the node down after the start.
-    if (context.unproven === 'interrupted') await stopNodeKind.prove(parameters, node, context)
-    return runSource(start, { ...context, node, called: 'start' }).catch(async (error: unknown) => {
-      // An appliance may refuse to start what runs, as after a stop that failed.
-      if (isPlainCommand(start, context.access.target, node) || error instanceof AccessError) throw error
-      const word = await wordOf(node, context)
-      if (!isPrimaryOfAny(word) && !(word.whole && /\balready\b/i.test(messageOf(error)))) throw error
-      return `${node} is already running`
-    })
+  heal(parameters, node, context) {
+    const undo = (): Promise<string> => startAgain(parameters, node, context)
+    if (longForm(parameters.stop).command === undefined) return undo()
+    return afterActions({ node, timeoutMs: timeoutOf(parameters.stop) }, context, undo)
   },
 
   async proveHealed({ start, services = [] }, node, context) {
@@ -148,6 +143,20 @@ export const stopNodeKind: FaultKind<StopNode> = {
   }),
 
   undo: ({ start }, node) => `on ${node}: ${saySource(start)}`,
+}
+
+async function startAgain(parameters: StopNode, node: string, context: FaultContext): Promise<string> {
+  const { start, wasStandby } = parameters
+  // A stop may go on after its command has ended, and would then take the node down after the start.
+  if (context.unproven === 'interrupted')
+    await stopNodeKind.prove({ ...parameters, ...(wasStandby && { provenByHealth: true }) }, node, context)
+  return runSource(start, { ...context, node, called: 'start' }).catch(async (error: unknown) => {
+    // An appliance may refuse to start what runs, as after a stop that failed.
+    if (isPlainCommand(start, context.access.target, node) || error instanceof AccessError) throw error
+    const word = await wordOf(node, context)
+    if (!isPrimaryOfAny(word) && !(word.whole && /\balready\b/i.test(messageOf(error)))) throw error
+    return `${node} is already running`
+  })
 }
 
 function wordOf(node: string, { access, signal }: Pick<FaultContext, 'access' | 'signal'>): Promise<ExplainedWord> {

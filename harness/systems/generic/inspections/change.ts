@@ -5,7 +5,7 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { inShell, longestTimeoutMs } from '../../../faults/custom.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
-import { runFor, untilActionsEnd } from '../../../own-commands.ts'
+import { afterActions, runFor } from '../../../own-commands.ts'
 import { dataNodesOf } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
@@ -45,12 +45,12 @@ export const inSyncChangeKind: FaultKind<Change> = {
   // The scenario reads the item to see what `do` did.
   prove: async () => ({ proven: true, evidence: '`do` exited 0' }),
 
-  async heal(change, origin, context) {
-    await untilActionsEnd(origin, context)
-    // If `do` has failed because its name was in use, `undo` would delete what the user had before.
-    if (undoneInScenario.has(change) || (context.unproven && (await isUnchanged(change, origin, context)))) return
-    await undoOnPrimary(change, origin, context)
-  },
+  heal: (change, origin, context) =>
+    afterActions({ node: origin }, context, async () => {
+      // If `do` has failed because its name was in use, `undo` would delete what the user had before.
+      if (undoneInScenario.has(change) || (context.unproven && (await isUnchanged(change, origin, context)))) return
+      await undoOnPrimary(change, origin, context)
+    }),
 
   async proveHealed(change, origin, context) {
     const access = context.access as Access<GenericTarget>
