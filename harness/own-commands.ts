@@ -1,6 +1,5 @@
 // Runs a user's command for a node: on the node itself (as root if possible), or on the test host.
 import { AccessError, quote, type Access, type Shell } from './access.ts'
-import type { FaultContext } from './fault.ts'
 import { runHere, sayEnded } from './host/commands.ts'
 import {
   addressOf,
@@ -14,7 +13,7 @@ import {
   type Target,
   type TargetNode,
 } from './target/target.ts'
-import { asAction, isUnanswered, stillRuns, untilEnded } from './running-actions.ts'
+import { asAction } from './running-actions.ts'
 import type { Purpose } from './source-result.ts'
 import { readSecret } from './host/read-secret.ts'
 import { withSecretRead } from './host/kubernetes-secrets.ts'
@@ -67,31 +66,6 @@ tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
   if (code === 0) return unlessDeclined(`\`${called}\` on ${node}`, stdout)
   const { rest, where } = failedLineIn(stdout)
   throw new Error(`\`${called}\` on ${node} exited with ${code}${where}: ${withoutSecrets(rest.trim() || command)}`)
-}
-
-/**
- * Runs an undo once the commands of an interrupted fault have ended on a node with a shell. Neither a command that
- * hangs nor a node that is unreachable may prevent the undo. But such a command may yet take effect, so the heal fails.
- */
-export async function afterActions<Result>(
-  { node, timeoutMs = actionLimitMs }: { node: string; timeoutMs?: number | undefined },
-  { access, signal, lease, unproven }: FaultContext,
-  undo: () => Promise<Result>,
-): Promise<Result> {
-  if (unproven !== 'interrupted' || lacksShell(access.target, node)) return undo()
-  const exitsZero = (script: string, limitMs?: number): Promise<boolean> =>
-    shellOn(access, node)
-      .run(script, { signal, timeoutMs: limitMs })
-      .then(({ code }) => code === 0)
-  const mayRun = await exitsZero(untilEnded('action', lease), timeoutMs).then(hasEnded => !hasEnded, isUnanswered)
-  const outlasts = mayRun && (await exitsZero(stillRuns('action', lease)).catch(() => false))
-  signal.throwIfAborted()
-  const result = await undo()
-  if (!outlasts) return result
-  throw new Error(
-    `its command has outlasted its timeout on ${node}, and may take effect after the undo. ` +
-      `Wait until the process with the argument haywire-action-${lease} has ended, and run \`haywire heal\``,
-  )
 }
 
 /** Some CLIs exit 0 when they are busy. Only the last line counts, because a script may have tried again. */

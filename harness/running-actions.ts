@@ -1,5 +1,6 @@
 // A command on a node goes on if Haywire stops waiting, and could take effect after its undo. So a heal waits for it.
 import { AccessError, quote } from './access.ts'
+import { timedOut } from './text/no-answer.ts'
 
 /** Whether a command or request timed out or broke off, so that it may have taken effect, or may yet do so. */
 export function isUnanswered(error: unknown): boolean {
@@ -12,7 +13,18 @@ export function isUnanswered(error: unknown): boolean {
  */
 export function asAction(command: string, lease: string | undefined): string {
   const run = 'set -- "$HAYWIRE_ACTION"; unset HAYWIRE_ACTION; eval "$1"; exit'
-  return lease ? `HAYWIRE_ACTION=${quote(command)} sh -c ${quote(run)} haywire-action-${lease}` : command
+  return lease ? `HAYWIRE_ACTION=${quote(command)} sh -c ${quote(run)} haywire-action-${lease}` : `{ ${command}\n}`
+}
+
+/**
+ * A script that sends the command's process group SIGTERM at its timeout, if the node has `timeout`. The command may
+ * have started the user's service, so it gets no SIGKILL. The script waits for the processes that go on instead.
+ */
+export function withActionTimeout(command: string, limitS: number): string {
+  const timed = `$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)}`
+  // `timeout` leads a new process group. In a container, a zombie may stay forever.
+  return `{ group=$(sh -c 'echo $$; exec "$@" >&3 3>&-' sh ${timed}); code=$?; } 3>&1
+while [ $code = ${timedOut} ] && grep -qsE "[)] [^Z] [0-9]+ $group " /proc/[0-9]*/stat; do sleep 0.2; done; (exit $code)`
 }
 
 /** A script that ends when no process has `haywire-KIND-LEASE` among its arguments. */

@@ -17,7 +17,7 @@ import {
   countingNone,
   type Strictness,
 } from '../text/strict-script.ts'
-import { asAction } from '../running-actions.ts'
+import { asAction, withActionTimeout } from '../running-actions.ts'
 import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
 import { hasComparison } from '../values/exact-read.ts'
@@ -36,10 +36,7 @@ export async function readOnNode(
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => `${name}=${quote(value)}`)
-  // An action may have started the user's service, which must not get SIGKILL.
-  const run = isAction
-    ? `${asAction(`$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)}`, lease)} </dev/null`
-    : bounded(command, limitS)
+  const run = isAction ? `${asAction(withActionTimeout(command, limitS), lease)} </dev/null` : bounded(command, limitS)
   // Pipes, because the disk may be full. stdout and stderr stay apart, and each is limited.
   const reading = `{ { ${run} 3>&-; echo "${mark} $?"; } 2>&1 >&3 | tail -c 4096 >&2; } 3>&1 |
   head -c ${mostCharacters + mark.length + 5}`

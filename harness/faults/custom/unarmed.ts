@@ -1,7 +1,7 @@
 // Injects and undoes a user's fault that has no undo timer: by a console, a URL, a page, this host or a person.
 import { isUnanswered } from '../../running-actions.ts'
 import type { FaultContext } from '../../fault.ts'
-import { afterActions } from '../../own-commands.ts'
+import { afterLateEffect } from '../late-effects.ts'
 import { isAttended, NotAttested } from '../../person.ts'
 import { withVariables } from '../../text/variables.ts'
 import { limited } from '../../time/deadline.ts'
@@ -33,14 +33,17 @@ export async function injectUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
 export function healUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
   const { fault, node, context } = aimed
   const { inject } = fault.commands
-  if (typeof inject !== 'object' || inject.command === undefined) return undo(aimed)
-  return afterActions({ node: machineFor(inject, fault, node), timeoutMs: fault.timeoutMs }, context, () => undo(aimed))
+  if (taskOf(inject) !== undefined) return undo(aimed)
+  const late = {
+    commandOn: typeof inject === 'object' && inject.command !== undefined ? machineFor(inject, fault, node) : undefined,
+    timeoutMs: fault.timeoutMs,
+    untilShown: () => untilItHolds('prove', aimed),
+  }
+  return afterLateEffect(late, context, () => undo(aimed))
 }
 
 async function undo(aimed: Aimed<FaultContext>): Promise<void> {
-  const { fault, context } = aimed
-  // Haywire cannot end a command that still runs elsewhere, and it could cause the fault after the undo.
-  if (context.unproven === 'interrupted' && !taskOf(fault.commands.inject)) await untilItHolds('prove', aimed)
+  const { context } = aimed
   const task = taskFor('undo', aimed)
   if (task !== undefined) return undoByHand(task, aimed)
   // If the name of a rule was in use, the undo would delete the user's own rule.

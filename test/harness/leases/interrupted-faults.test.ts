@@ -70,7 +70,8 @@ test("the start waits until a standby's health shows a stop that goes on after i
 test('a command that outlasts the wait gets its undo, but is not healed until it has ended', async () => {
   const [log, end] = ['log', 'end'].map(name => join(temporaryFolder(), name))
   const access = withSources({ target: { ...memoryTarget, onNodes: { holds: 'false' } }, root: () => localShell })
-  const command = `trap '' TERM; touch ${log}; until [ -e ${end} ]; do sleep 0.1; done; echo stopped >>${log}`
+  const stubborn = `trap "" TERM; touch ${log}; until [ -e ${end} ]; do sleep 0.1; done; echo stopped >>${log}`
+  const command = `sh -c '${stubborn}'; echo done`
   const parameters = { stop: { command, timeout: '1s' }, start: `echo started >>${log}` }
   const injected = stopNodeKind.inject(parameters, node, contextFor(access)).catch(() => undefined)
   await until(() => existsSync(log))

@@ -5,7 +5,8 @@ import { proofOf, serviceWithin } from '../../../faults/on-node.ts'
 import { runsAs } from '../../../faults/process/processes.ts'
 import { noteTimedOutUnits } from '../../../faults/process/timed-out-units.ts'
 import { message } from '../../../message.ts'
-import { nodeOf, actionLimitMs, afterActions } from '../../../own-commands.ts'
+import { afterLateEffect } from '../../../faults/late-effects.ts'
+import { nodeOf, actionLimitMs } from '../../../own-commands.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { isPrimaryOfAny, explainedWord, type ExplainedWord } from '../on-nodes.ts'
 import { serviceCalled } from '../services.ts'
@@ -114,9 +115,14 @@ export const stopNodeKind: FaultKind<StopNode> = {
     ),
 
   heal(parameters, node, context) {
-    const undo = (): Promise<string> => startAgain(parameters, node, context)
-    if (longForm(parameters.stop).command === undefined) return undo()
-    return afterActions({ node, timeoutMs: timeoutOf(parameters.stop) }, context, undo)
+    const { stop, start, wasStandby } = parameters
+    const late = {
+      commandOn: longForm(stop).command === undefined ? undefined : node,
+      timeoutMs: timeoutOf(stop),
+      untilShown: () =>
+        stopNodeKind.prove({ ...parameters, ...(wasStandby && { provenByHealth: true }) }, node, context),
+    }
+    return afterLateEffect(late, context, () => startAgain(start, node, context))
   },
 
   async proveHealed({ start, services = [] }, node, context) {
@@ -145,11 +151,7 @@ export const stopNodeKind: FaultKind<StopNode> = {
   undo: ({ start }, node) => `on ${node}: ${saySource(start)}`,
 }
 
-async function startAgain(parameters: StopNode, node: string, context: FaultContext): Promise<string> {
-  const { start, wasStandby } = parameters
-  // A stop may go on after its command has ended, and would then take the node down after the start.
-  if (context.unproven === 'interrupted')
-    await stopNodeKind.prove({ ...parameters, ...(wasStandby && { provenByHealth: true }) }, node, context)
+function startAgain(start: SourceLike, node: string, context: FaultContext): Promise<string> {
   return runSource(start, { ...context, node, called: 'start' }).catch(async (error: unknown) => {
     // An appliance may refuse to start what runs, as after a stop that failed.
     if (isPlainCommand(start, context.access.target, node) || error instanceof AccessError) throw error

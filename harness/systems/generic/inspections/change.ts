@@ -5,7 +5,8 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { inShell, longestTimeoutMs } from '../../../faults/custom.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
-import { afterActions, runFor } from '../../../own-commands.ts'
+import { afterLateEffect } from '../../../faults/late-effects.ts'
+import { runFor } from '../../../own-commands.ts'
 import { dataNodesOf } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
@@ -46,7 +47,7 @@ export const inSyncChangeKind: FaultKind<Change> = {
   prove: async () => ({ proven: true, evidence: '`do` exited 0' }),
 
   heal: (change, origin, context) =>
-    afterActions({ node: origin }, context, async () => {
+    afterLateEffect({ commandOn: origin }, context, async () => {
       // If `do` has failed because its name was in use, `undo` would delete what the user had before.
       if (undoneInScenario.has(change) || (context.unproven && (await isUnchanged(change, origin, context)))) return
       await undoOnPrimary(change, origin, context)
