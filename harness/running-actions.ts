@@ -17,14 +17,18 @@ export function asAction(command: string, lease: string | undefined): string {
 }
 
 /**
- * A script that sends the command's process group SIGTERM at its timeout, if the node has `timeout`. The command may
+ * A script that sends the command SIGTERM at its timeout, if the node has `timeout`. The command may
  * have started the user's service, so it gets no SIGKILL. The script waits for the processes that go on instead.
  */
 export function withActionTimeout(command: string, limitS: number): string {
-  const timed = `$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)}`
-  // `timeout` leads a new process group. In a container, a zombie may stay forever.
-  return `{ group=$(sh -c 'echo $$; exec "$@" >&3 3>&-' sh ${timed}); code=$?; } 3>&1
-while [ $code = ${timedOut} ] && grep -qsE "[)] [^Z] [0-9]+ $group " /proc/[0-9]*/stat; do sleep 0.2; done; (exit $code)`
+  const timeout = `$(command -v setsid) $(command -v timeout >/dev/null && echo timeout ${limitS})`
+  // BusyBox's `timeout` exits 143. A session also holds the groups of any `timeout` in the command. In a container, a
+  // zombie may stay forever.
+  return `began=$(date +%s)
+{ session=$(sh -c 'echo $$; exec "$@" >&3 3>&-' sh ${timeout} sh -c ${quote(command)}); code=$?; } 3>&1
+[ $code != 143 ] || [ $(($(date +%s) - began)) -lt ${Math.floor(limitS)} ] || code=${timedOut}
+while [ $code = ${timedOut} ] && grep -qsE "[)] [^Z] [0-9]+ [0-9]+ $session " /proc/[0-9]*/stat; do sleep 0.2; done
+(exit $code)`
 }
 
 /** A script that ends when no process has `haywire-KIND-LEASE` among its arguments. */

@@ -138,6 +138,7 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
       ],
     }
   }
+  if (entry.wasMissing) registerRun({ ...entry, wasMissing: false })
   const report = await healFromFolder({ ...entry, contextPath }, say)
   noted(() => redactRun(dirname(entry.contextPath)))
   for (const text of report.healed) say(`${run}: healed: ${text}`)

@@ -1,7 +1,7 @@
 // An interrupted fault may still take effect. Its undo must come after that, or the node stays down.
 import type { FaultContext } from '../fault.ts'
 import { actionLimitMs, lacksShell, shellOn } from '../own-commands.ts'
-import { isUnanswered, stillRuns, untilEnded } from '../running-actions.ts'
+import { stillRuns, untilEnded } from '../running-actions.ts'
 
 interface LateEffect {
   /** the machine on which the fault ran a command, if it did */
@@ -26,10 +26,10 @@ export async function afterLateEffect<Result>(
     node !== undefined &&
     !lacksShell(access.target, node) &&
     (await shellOn(access, node).run(script, { signal, timeoutMs: limitMs })).code === 0
-  const mayRun = await exitsZero(untilEnded('action', lease), timeoutMs).then(hasEnded => !hasEnded, isUnanswered)
+  const hasEnded = await exitsZero(untilEnded('action', lease), timeoutMs).catch(() => false)
   signal.throwIfAborted()
   await untilShown?.()
-  const outlasts = mayRun && (await exitsZero(stillRuns('action', lease)).catch(() => false))
+  const outlasts = !hasEnded && (await exitsZero(stillRuns('action', lease)).catch(() => false))
   const result = await undo()
   if (!outlasts) return result
   throw new Error(

@@ -18,7 +18,7 @@ export interface RegisteredRun {
   /** it was interrupted, and exits once it has healed */
   stopping?: true
   /** `haywire heal` has reported that its folder is gone, so it is listed only if that is back */
-  wasMissing?: true
+  wasMissing?: boolean
 }
 
 export function registerRun(entry: RegisteredRun): void {

@@ -45,12 +45,16 @@ export async function readOnNode(
 tail -c ${mostCharacters} "$said/out"; tail -c 4096 "$said/errors" >&2; rm -r "$said"; echo "${mark} $code"`
   const script = `export ${variables.join(' ')}\n${isAction ? acting : reading}`
   const name = place.node?.name ?? ''
+  const dueMs = performance.now() + limitS * 1000
   const { stdout, stderr } = await userShellOn(access, name)
     .run(script, { signal, timeoutMs: limitS * 1000 + boundedExtraMs })
     .catch((error: unknown) => {
       // Its message would quote this script, and the longer timeout.
-      if (!isAction || !(error instanceof AccessError) || error.kind !== 'timeout') throw error
-      throw new AccessError('timeout', `${name}: the command did not finish within ${limitS} s, and may still run`)
+      const isTimeout = error instanceof AccessError && error.kind === 'timeout'
+      if (!isAction || !isTimeout || performance.now() < dueMs) throw error
+      throw new AccessError('timeout', `${name}: the command did not finish within ${limitS} s, and may still run`, {
+        cause: error,
+      })
     })
   const [text = '', code] = stdout.split(new RegExp(`${mark} (\\d+)\\r?\\n`))
   if (code === undefined) return { text: '', failure: tooMuch, unanswered: true }

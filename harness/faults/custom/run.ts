@@ -2,6 +2,7 @@
 import { quote } from '../../access.ts'
 import type { Proof } from '../../fault.ts'
 import { introduction, nodeOf, userEnvOn } from '../../own-commands.ts'
+import { asAction } from '../../running-actions.ts'
 import { goesToShell, readSource, runSource, expectsText } from '../../source.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { eventually, type PollResult, NotObserved } from '../../time/eventually.ts'
@@ -39,7 +40,8 @@ export function currentEnv({ fault: { env }, context }: Aimed): CustomFault['env
 /** Rejects unless it succeeds. */
 export async function act(field: 'inject' | 'undo', aimed: Aimed): Promise<void> {
   const step = aimed.fault.commands[field]
-  if (typeof step === 'string') await succeed(field, inShell(step, currentEnv(aimed)), aimed)
+  if (typeof step === 'string')
+    await succeed(field, asAction(inShell(step, currentEnv(aimed)), aimed.context.lease), aimed)
   else if (step) await runSource(...asSource(field, step, aimed))
 }
 

@@ -8,7 +8,7 @@ import { limited } from '../../time/deadline.ts'
 import { askUntilSeen } from '../../by-hand.ts'
 import { machineFor, taskOf, variablesFor, type Aimed } from './parameters.ts'
 import { act, observe, until, untilItHolds, type ProofField } from './run.ts'
-import { CommandRefused } from '../../source.ts'
+import { CommandRefused, longForm, timeoutOf } from '../../source.ts'
 
 /** The proof may need the very machine that the fault has cut off, and must not hold up the undo. */
 const glanceMs = 10_000
@@ -35,8 +35,8 @@ export function healUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
   const { inject } = fault.commands
   if (taskOf(inject) !== undefined) return undo(aimed)
   const late = {
-    commandOn: typeof inject === 'object' && inject.command !== undefined ? machineFor(inject, fault, node) : undefined,
-    timeoutMs: fault.timeoutMs,
+    commandOn: longForm(inject).command === undefined ? undefined : machineFor(inject, fault, node),
+    timeoutMs: timeoutOf(inject) ?? fault.timeoutMs,
     untilShown: () => untilItHolds('prove', aimed),
   }
   return afterLateEffect(late, context, () => undo(aimed))

@@ -24,7 +24,8 @@ EPOCH = [True]
 PERIOD_BYTES = 1000000
 LINE_CHARACTERS = 100000
 READ_S = 20
-# A file that was emptied may have grown past its mark again, so the mark has a checksum of this many bytes before it.
+# A file that was emptied may have grown past its mark again, so the mark has a checksum of its first bytes.
+# A power loss may change its last ones.
 CHECKED_BYTES = 4096
 # The usual rate of a log is measured over this time. A file's lines may have no dates, so it is watched instead.
 USUAL_JOURNAL_S = 10
@@ -252,9 +253,7 @@ def checksum(path, end):
     if end == 0:
         return 0
     with open(path, 'rb') as file:
-        start = max(0, end - CHECKED_BYTES)
-        file.seek(start)
-        return zlib.crc32(file.read(end - start))
+        return zlib.crc32(file.read(min(end, CHECKED_BYTES)))
 
 
 def started_ns():

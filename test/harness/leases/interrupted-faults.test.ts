@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { AccessError } from '../../../harness/access.ts'
 import { powerOffKind } from '../../../harness/faults/node/power-off.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
+import { withActionTimeout } from '../../../harness/running-actions.ts'
 import { withSources } from '../../../harness/sources/with-sources.ts'
 import { stopNode, stopNodeKind } from '../../../harness/systems/generic/faults/stop-node.ts'
 import { inSyncChangeKind } from '../../../harness/systems/generic/inspections/change.ts'
@@ -82,6 +83,18 @@ test('a command that outlasts the wait gets its undo, but is not healed until it
   await heal()
   expect(first).toMatch(/^its command has outlasted its timeout on primary-node, and may take effect after the undo/)
   expect(readFileSync(log, 'utf8')).toBe('started\nstopped\nstarted\n')
+})
+
+test.each([
+  ['GNU', undefined],
+  ['BusyBox', 'busybox'],
+])("an action's timeout waits for a child in its own process group, with %s", async (_, box) => {
+  const folder = temporaryFolder()
+  if (box) writeFileSync(join(folder, 'timeout'), `#!/bin/sh\nexec ${box} timeout "$@"\n`, { mode: 0o755 })
+  const script = withActionTimeout(`timeout 20 sh -c 'sleep 2; echo late'; echo unreached`, 1)
+  const { code, stdout } = await localShell.run(`PATH=${folder}:$PATH; { ${script}; } >${folder}/out; code=$?
+cat ${folder}/out; exit $code`)
+  expect({ code, stdout }).toEqual({ code: 124, stdout: 'late\n' })
 })
 
 test('the undo of a change waits for its `do`', async () => {

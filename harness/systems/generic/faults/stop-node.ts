@@ -71,8 +71,9 @@ export const stopNodeKind: FaultKind<StopNode> = {
   ],
 
   async prepare({ services = [], ...commands }, node, context) {
-    const before = await wordOf(node, context)
-    const provenByHealth = !isPrimaryOfAny(before) && !showsSuccess(commands.stop, node, context)
+    const needsStatus = !showsSuccess(commands.stop, node, context)
+    const before = await (needsStatus ? wordOf(node, context) : wordOf(node, context).catch(() => undefined))
+    const provenByHealth = needsStatus && before && !isPrimaryOfAny(before)
     if (provenByHealth && !before.whole)
       throw new Error(
         `nothing could prove the stop of ${node}, which is not primary: add \`expect\` to \`onNodes.stop\``,
@@ -80,7 +81,7 @@ export const stopNodeKind: FaultKind<StopNode> = {
     return {
       ...commands,
       ...(provenByHealth && { provenByHealth }),
-      ...(isPrimaryOfAny(before) === false && before.whole && { wasStandby: true }),
+      ...(before?.whole && isPrimaryOfAny(before) === false && { wasStandby: true }),
       services: await thoseThatRun(services, node, context),
     }
   },
