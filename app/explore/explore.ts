@@ -44,7 +44,7 @@ interface ExploreOptions {
 export async function explore(options: ExploreOptions): Promise<{ record: Exploration; stopped?: unknown }> {
   const { target, out, seed, interrupts } = options
   const { described } = target
-  const found = target.real ? await inspected(options) : described
+  const found = target.real || !described.twin ? await inspected(options) : described
   if (kindsFor(found).length === 0)
     throw new ExitError(
       exitCodes.usage,
@@ -69,7 +69,7 @@ export async function explore(options: ExploreOptions): Promise<{ record: Explor
   }
 }
 
-/** Only the nodes can tell which faults a real cluster supports. Each sequence attaches to them again. */
+/** Only the nodes can tell which faults a real cluster or a virtual machine supports. Each sequence attaches to them again. */
 async function inspected({ target, screen, interrupts }: ExploreOptions): Promise<Target> {
   const up = await target.up({ defects: [], say: screen.say, signal: interrupts.interrupted })
   await up.down()

@@ -37,6 +37,7 @@ export function kindsFor(target: Target, faultSet = latestFaultSet): KindName[] 
   return names.filter(name => {
     const { needs, genericOnly, breaksSeveral, since, kind } = kindOf(name)
     if (target.kubernetes && !kindsForPods.includes(kind)) return false
+    if (target.hazards?.some(({ faults }) => faults.includes(kind))) return false
     if (since > faultSet || (breaksSeveral && target.mayLose === 'one node')) return false
     return (!genericOnly || target.system === 'described') && lackingFor(target, { needs }) === undefined
   })
