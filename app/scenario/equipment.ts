@@ -30,7 +30,7 @@ import { Pauses } from './pauses.ts'
 import { failureSoFar, type Decisive } from './proven-failure.ts'
 import { RecoveryWatch } from './recovery-watch.ts'
 import type { Session } from './session.ts'
-import { steadyWithinFor } from './steady.ts'
+import { isSteady, steadyWithinFor } from './steady.ts'
 import { selfEnding } from './self-ending.ts'
 
 interface Assignment {
@@ -141,8 +141,8 @@ function stepToolsFor({ scenario, session, timing, target, limit, pauses, cleanu
 
 function openSystem(tools: Controls & FaultTools & StepTools): Promise<Opened<unknown>> {
   const { session, limit, story, facts, clients, leftovers, power, live } = tools
-  return session.system.open({
-    cluster: clusterFor(tools),
+  const opening: Promise<Opened<unknown>> = session.system.open({
+    cluster: clusterFor(tools, async () => resolveDoubt(await opening, tools)),
     story,
     browser: session.browser,
     workload: clients.load,
@@ -156,15 +156,31 @@ function openSystem(tools: Controls & FaultTools & StepTools): Promise<Opened<un
     returnedEarly: () => power?.returnedEarly ?? [],
     isRejoining: node => phaseAt(live.read(), Infinity, node).name === 'rejoining',
   })
+  return opening
+}
+
+/** After an unreadable assertion, a further fault could hit the last good node. Only a healthy cluster gets one. */
+async function resolveDoubt(
+  opened: Opened<unknown>,
+  { scenario, session, story, limit: { signal } }: Controls & StepTools,
+): Promise<void> {
+  const { doubt } = story
+  if (!doubt) return
+  await isSteady(opened, session, { within: steadyWithinFor(scenario, session), signal }).catch(() => {
+    signal.throwIfAborted()
+    throw doubt
+  })
+  story.doubt = undefined
 }
 
 /** Each round of faults waits for the recovery from the last one, and is refused if the cluster has failed already. */
-function clusterFor(tools: Controls & FaultTools & StepTools): Cluster {
+function clusterFor(tools: Controls & FaultTools & StepTools, requireKnownState: () => Promise<void>): Cluster {
   const { scenario, session, timing, target, leasePace, leases, losses, recovery } = tools
   const holds = new Holds(tools)
   return new Cluster(target, session.access, {
     async inject(fault, options) {
       if (scenario.checksNeedingFault) throw new Error(faultDespiteNone)
+      await requireKnownState()
       if (leases.open === 0 && !options?.atOnce) await recovery.beforeFault(() => judgeEarlierRounds(tools))
       else if (!options?.atOnce) await recovery.confirm()
       const deadline = timing.deadlineOf(fault, options, leasePace?.usualLength)

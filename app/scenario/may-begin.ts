@@ -168,12 +168,13 @@ export async function readInPeace(
     readAll(target, { ...session, signal, only })
   const found = await read(({ name }) => target.unwatched?.[name] === undefined)
   // A reading that only timed out stays in: dropping it would hide failures for the whole run.
-  const odd = new Set(found.flatMap(({ reading, differs }) => (differs === undefined ? [] : [reading])))
+  const odd = new Set(found.flatMap(({ reading, differs, unreadable }) => ((differs ?? unreadable) ? reading : [])))
   const findings =
     odd.size === 0
       ? found
       : [...found.filter(({ reading }) => !odd.has(reading)), ...(await read(({ name }) => odd.has(name)))]
-  session.readInPeace = findings
+  // Those facts are left out from now on, so the baseline needs a new reading.
+  session.readInPeace = findings.filter(({ unreadable }) => !unreadable)
   target.unwatched = { ...target.unwatched, ...uncheckedBy(findings) }
   const lacking = lackingFor(target, scenario)
   return lacking === undefined ? undefined : notBegun(scenario, 'skipped', lacking)

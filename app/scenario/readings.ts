@@ -5,8 +5,9 @@ import { targetReadings } from '../../harness/systems/index.ts'
 import type { ReadingResult, Reading } from '../../harness/systems/contract/reading.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { aborted, limited } from '../../harness/time/deadline.ts'
+import { Unreadable } from '../../harness/unreadable.ts'
 
-export interface ReadingFound extends ReadingResult {
+export interface ReadingFound extends Omit<ReadingResult, 'unreadable'> {
   /** the reading's name */
   reading: string
   called: string
@@ -14,6 +15,8 @@ export interface ReadingFound extends ReadingResult {
   node?: string
   /** Haywire's own browser or connection broke, which says nothing about the product */
   blind?: true
+  /** why Haywire does not understand it or some of its facts, and what the target file needs */
+  unreadable?: { fact?: string; why: string; repair?: string }[]
   /** how long it waited in vain, if it did not fail at once */
   waitedMs?: number
 }
@@ -48,16 +51,25 @@ export async function readAll(
     const { name, called, source, node } = reading
     const subject = { reading: name, called, source, ...(node === undefined ? {} : { node }) }
     const started = performance.now()
-    const seen = await reading
+    const { unreadable = [], ...seen } = await reading
       .read({ target, access, browser, round, signal: limit.signal })
       .catch((error: unknown): ReadingResult & Pick<ReadingFound, 'blind' | 'waitedMs'> => {
         signal.throwIfAborted()
         const why = limit.expired ? `no answer within ${limitMs / 1000} s` : (error as Error).message
         const blind = error instanceof AccessError && ['broken', 'host-changed'].includes(error.kind)
         const waitedMs = Math.round(performance.now() - started)
-        return { told: '', differs: why, ...(blind && { blind }), ...(waitedMs >= shortestTimeoutMs && { waitedMs }) }
+        return {
+          told: '',
+          differs: why,
+          ...(error instanceof Unreadable && { unreadable: [error] }),
+          ...(blind && { blind }),
+          ...(waitedMs >= shortestTimeoutMs && { waitedMs }),
+        }
       })
-    const finding = { ...subject, ...seen }
+    const unread = unreadable.flatMap(({ fact, message: why, repair, isLeftOut }) =>
+      isLeftOut ? [] : { why, ...(fact && { fact }), ...(repair && { repair }) },
+    )
+    const finding = { ...subject, ...seen, ...(unread.length > 0 && { unreadable: unread }) }
     found(finding)
     return finding
   }
@@ -94,8 +106,10 @@ function pageQueue(): (read: () => Promise<ReadingFound>) => Promise<ReadingFoun
 /** Why each failed reading is not checked. One that fails on a healthy cluster must not fail a scenario later. */
 export function uncheckedBy(findings: ReadingFound[]): Record<string, string> {
   return Object.fromEntries(
-    findings.flatMap(({ reading, node, differs }) =>
-      differs === undefined ? [] : [[reading, node === undefined ? differs : `${node}: ${differs}`]],
+    findings.flatMap(({ reading, node, differs, unreadable = [] }) =>
+      differs === undefined
+        ? unreadable.map(({ fact = reading, why }) => [fact, why])
+        : [[reading, node === undefined ? differs : `${node}: ${differs}`]],
     ),
   )
 }

@@ -95,9 +95,14 @@ export class StateSnapshots {
     const { history, read } = this.#options
     const entries = this.#readable().filter(({ node = '' }) => !faulted.includes(node))
     const attempts = new Map<string, StateSnapshot[]>()
+    const unclear = new Map<string, string>()
     const keep = (result: ReadingFound): void => {
-      if (result.blind) return
-      const { facts, clock, contradiction, ...answer } = this.#snapshot('during', result)
+      if (result.blind && !result.unreadable) return
+      const { facts, clock, contradiction, unread, ...read } = this.#snapshot('during', result)
+      // An entry that Haywire does not understand has answered all the same.
+      const answer = { ...read, ...(unread !== undefined && !result.unreadable && { unread }) }
+      if (result.unreadable && !answersOnly) unclear.set(idOf(result), sayUnreadable(result.unreadable))
+      else unclear.delete(idOf(result))
       const same = entriesOf([result], entries)[0]?.sameDuringLoss
       const snapshot: StateSnapshot = answersOnly
         ? answer
@@ -128,6 +133,7 @@ export class StateSnapshots {
     // Only now, so that a check of the running scenario never judges a bad attempt without its repetition.
     if (signal.aborted) return
     this.#tell([...attempts.values()].flat().sort((a, b) => a.t - b.t))
+    for (const error of unclear.values()) history.append({ type: 'sample', probe: survivorProbe, error })
     const left = due().map(({ called }) => called)
     if (left.length === 0) return
     const error = `${left.join(', ')} could not be read within ${withinMs / 1000} s`
@@ -147,7 +153,7 @@ export class StateSnapshots {
       results.set(idOf(result), result)
       const [earlier, snapshot] = [latest.get(idOf(result)), this.#snapshot('after', result)]
       // Only two failures in a row prove that an entry does not answer.
-      const repeats = earlier && !result.blind && (snapshot.facts !== undefined || !earlier.facts)
+      const repeats = earlier && !result.blind && !result.unreadable && (snapshot.facts !== undefined || !earlier.facts)
       latest.set(idOf(result), { ...snapshot, ...(repeats && { readAgain: true }) })
     }
     const due = (): Entry[] => entriesOf(this.#bad([...latest.values()]), entries)
@@ -180,7 +186,11 @@ export class StateSnapshots {
   }
 
   #snapshot(at: StateSnapshot['at'], result: ReadingFound): StateSnapshot {
-    const { reading, called, node, told, facts, differs, clock, contradiction, waitedMs } = result
+    const { reading, called, node, clock, contradiction, waitedMs, unreadable } = result
+    // Without all of its facts, it would seem to have changed.
+    const { told, facts, differs } = unreadable
+      ? { told: '', facts: undefined, differs: sayUnreadable(unreadable) }
+      : result
     // A degraded cluster differs from a healthy one; there an entry has failed only if it shows nothing at all.
     const failed = differs !== undefined && !facts && (at !== 'during' || told === '')
     return {
@@ -256,6 +266,10 @@ async function readWhileDue(
     },
     { within, every: '2s', signal },
   )
+}
+
+function sayUnreadable(unreadable: NonNullable<ReadingFound['unreadable']>): string {
+  return unreadable.map(({ why }) => why).join('; ')
 }
 
 function idOfEntry({ name, node }: Entry): string {

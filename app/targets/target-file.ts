@@ -7,7 +7,8 @@ import { allTwins } from '../../containers/index.ts'
 import { namesContainers } from '../../harness/systems/generic/container-schema.ts'
 import { containerTargetSchema, podTargetSchema } from '../../harness/systems/generic/target-schema.ts'
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
-import { systemOf, systems } from '../../harness/systems/index.ts'
+import { systemOf, systems, targetReadings } from '../../harness/systems/index.ts'
+import { mistakesInReadings } from '../../harness/systems/shared/facts/replaced-readings.ts'
 import { hasConsole, type Target } from '../../harness/target/target.ts'
 import { everyFaultProvenAndHealed } from '../../harness/checks/recovery/every-fault-proven-and-healed.ts'
 import type { FileAliases, KeyAlias } from '../aliases.ts'
@@ -197,7 +198,7 @@ function formatFor(chain: Chain): Format<Target> {
 }
 
 function buildFormat(base: z.ZodType<Target>, outline: Pick<Target, 'system'>): Format<Target> {
-  const { name, checks, words } = systemOf(outline)
+  const { name, checks, words, facts = [] } = systemOf(outline)
   const labels = Object.keys(words)
   // A misspelt label would be ignored silently. An unknown name under `notChecked` is allowed, because the target may
   // have lost that reading, for example together with its root shell.
@@ -208,6 +209,9 @@ function buildFormat(base: z.ZodType<Target>, outline: Pick<Target, 'system'>): 
         path: ['words', label],
         message: `${displayId('system', name)} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
       })
+    if (target.readings)
+      for (const [path, message] of mistakesInReadings(target, targetReadings(target), facts))
+        context.addIssue({ code: 'custom', path, message })
     for (const check of Object.keys(target.notApplicable ?? {})) {
       const path = ['notApplicable', check]
       if (check === everyFaultProvenAndHealed.name)

@@ -14,6 +14,7 @@ import type { Writer } from '../workload/workload.ts'
 import { generic } from './generic/system.ts'
 import { expressway } from './expressway/system.ts'
 import { openHealth } from './shared/health.ts'
+import { replaced, replacementOf } from './shared/facts/replaced-readings.ts'
 import { machineReadings } from './shared/machine.ts'
 import type { Reading } from './contract/reading.ts'
 import type { SystemName } from '../target/system-name.ts'
@@ -42,7 +43,10 @@ export function systemOf({ system }: Pick<Target, 'system'>): System {
 
 /** All readings of a healthy cluster: what the product shows, and the machines' settings. */
 export function targetReadings(target: Target): Reading[] {
-  return [...systemOf(target).readings(target), ...machineReadings(target)]
+  return [...systemOf(target).readings(target), ...machineReadings(target)].map(reading => {
+    const source = replacementOf(reading.name, target, systemOf(target).facts ?? [])
+    return source ? replaced(reading, source) : reading
+  })
 }
 
 /** The writer that creates and removes test data. Rejects if the product has none. */

@@ -3,6 +3,7 @@
 import { textOf } from '../text/error-text.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError } from '../access.ts'
+import { Unreadable } from '../unreadable.ts'
 import { milliseconds, sayMs, type Duration } from './duration.ts'
 import { either, limited } from './deadline.ts'
 
@@ -15,6 +16,8 @@ export type PollResult<T> = {
   final?: boolean
   /** why a good result proves less than it seems to */
   caveat?: string | undefined
+  /** @internal the expected facts that are listed under `notChecked`, and were not compared */
+  leftOut?: Unreadable[]
 }
 
 export interface WaitOptions {
@@ -39,7 +42,8 @@ export class NotObserved extends Error {
   readonly unseen: boolean
 
   constructor(message: string, observations: PollEntry[], error: unknown) {
-    super(`${message}\n${describe(observations)}`, { cause: error })
+    const repair = error instanceof Unreadable && error.repair !== undefined ? [error.repair] : []
+    super([message, describe(observations), ...repair].join('\n'), { cause: error })
     this.observations = observations
     this.unseen = error !== undefined
     this.blind =
@@ -82,7 +86,7 @@ export async function eventually<T>(
       lastError = found.error
     }
     if (found.satisfied && !late) return { value: found.value as T, tookMs, observed: found.observed }
-    if (found.final) throw new NotObserved(`gave up after ${sayMs(tookMs)}: ${what}`, log.entries, undefined)
+    if (found.final) throw new NotObserved(`gave up after ${sayMs(tookMs)}: ${what}`, log.entries, found.error)
     if (isLast) throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
     await nextPoll(everyMs, limit.signal, changed)
     signal.throwIfAborted()
@@ -144,6 +148,7 @@ async function attempt<T>(
       satisfied: false,
       observed: `could not check: ${textOf(error)}`,
       error,
+      final: error instanceof Unreadable && error.isLeftOut,
     }
   }
 }

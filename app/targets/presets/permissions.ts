@@ -31,6 +31,7 @@ const presetKeys = [
   'ignoreFirewallRules',
   'bounds',
   'words',
+  'readings',
   'unwatched',
 ]
 

@@ -85,7 +85,10 @@ export function uncheckedIn(view: ScenarioView, name: string): string | undefine
 }
 
 function asserted(view: ScenarioView, name: string): StepEvent[] {
-  return evidenceOf(view).steps.filter(({ check, unwatched }) => check === name && unwatched === undefined)
+  const own = evidenceOf(view).steps.filter(({ check }) => check === name)
+  // An assertion may find only after its beginning that its facts are not checked.
+  const unchecked = new Set(own.flatMap(({ step, unwatched }) => (unwatched === undefined ? [] : step)))
+  return own.filter(({ step }) => !unchecked.has(step))
 }
 
 function findingOf(step: StepEvent): Finding {

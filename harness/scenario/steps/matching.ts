@@ -1,5 +1,6 @@
 // Compares an observed value with the expected part of it, and describes the difference in one line.
 import type { PollResult } from '../../time/eventually.ts'
+import { attemptToRead, Unreadable } from '../../unreadable.ts'
 import { markJudged } from './notes.ts'
 
 /** The expected part of a value: any field may be left out, and a regular expression may stand for a string. */
@@ -10,16 +11,36 @@ const separator = '\0'
 
 /**
  * A poll result that is satisfied if every expected field matches. A RegExp matches a string. The `observed` text shows
- * the fields that differ, or all expected fields if none does.
+ * the fields that differ, or all expected fields if none does. If none differs but one is unreadable, it throws.
  */
-export function shows<T>(value: T, expected: Partially<NoInfer<T>>): PollResult<T> {
+export function shows<T>(value: T, wanted: Partially<NoInfer<T>>): PollResult<T> {
+  const unread = new Set<Unreadable>()
+  const expected = readablePart(value, wanted, unread)
   const differences = differencesOf(value, expected, '')
+  const leftOut = [...unread].filter(({ isLeftOut }) => isLeftOut)
+  const doubt = [...unread].find(({ isLeftOut }) => !isLeftOut) ?? (expected === undefined ? leftOut[0] : undefined)
+  if (doubt && differences.length === 0) throw doubt
   markTexts(differences.length === 0 ? seenOf(value, expected) : differences.map(({ seen }) => seen))
   const observed =
     differences.length === 0
       ? say(seenOf(value, expected))
       : differences.map(({ path, seen }) => labelled(path, seen)).join(', ')
-  return { value, satisfied: differences.length === 0, observed }
+  return { value, satisfied: differences.length === 0, observed, ...(leftOut.length > 0 && { leftOut }) }
+}
+
+/** The expected value without the fields that are unreadable, which it adds to `unread`. Undefined if none is left. */
+function readablePart(value: unknown, expected: unknown, unread: Set<Unreadable>): unknown {
+  if (typeof expected !== 'object' || expected === null || expected instanceof RegExp) return expected
+  const wanted = Object.entries(expected).filter(([, part]) => part !== undefined)
+  const parts = wanted.map(([key, part]): [string, unknown] => {
+    const seen = attemptToRead(() => (value as Record<string, unknown> | null | undefined)?.[key])
+    if (seen instanceof Unreadable) unread.add(seen)
+    return [key, seen instanceof Unreadable ? undefined : readablePart(seen, part, unread)]
+  })
+  // The length of a list is judged, whatever its items show.
+  if (Array.isArray(expected)) return Object.assign([...expected], Object.fromEntries(parts))
+  const kept = parts.filter(([, part]) => part !== undefined)
+  return kept.length === 0 && wanted.length > 0 ? undefined : Object.fromEntries(kept)
 }
 
 /** Marks the lines of the current poll that have one of the texts in this value. */
@@ -59,6 +80,7 @@ function differencesOf(value: unknown, expected: unknown, path: string): { path:
 /** One line of text for any plain value: `cluster: Normal, active node: primary-node`. */
 export function say(value: unknown): string {
   if (value instanceof RegExp) return String(value)
+  if (value instanceof Unreadable) return '(unreadable)'
   if (Array.isArray(value)) return value.length === 0 ? 'none' : `[${value.map(say).join('; ')}]`
   if (typeof value !== 'object' || value === null)
     return value === undefined ? 'absent' : value === '' ? '(blank)' : String(value as string | number | boolean)
@@ -77,19 +99,25 @@ function labelled(path: string, value: unknown): string {
 
 /** Patterns for the texts in a value. Numbers and flags are left out, because they would match unrelated lines. */
 function wordsIn(value: unknown): RegExp[] {
-  if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(wordsIn)
+  if (value instanceof Unreadable) return []
+  if (typeof value === 'object' && value !== null) return fieldsOf(value).flatMap(([, part]) => wordsIn(part))
   const lines = typeof value === 'string' ? value.split('\n').filter(line => line.trim() !== '') : []
   return lines.map(line => new RegExp(`(?<![\\w-])${RegExp.escape(line.trim())}(?![\\w-])`))
 }
 
 function flat(value: object, prefix = ''): Record<string, unknown> {
   return Object.fromEntries(
-    Object.entries(value).flatMap(([key, part]) =>
-      typeof part === 'object' && part !== null && !Array.isArray(part) && !(part instanceof RegExp)
+    fieldsOf(value).flatMap(([key, part]) =>
+      typeof part === 'object' && part !== null && ![Array, RegExp, Unreadable].some(kind => part instanceof kind)
         ? Object.entries(flat(part as object, prefix + key + separator))
         : [[`${prefix}${key}`, part]],
     ),
   )
+}
+
+/** Like `Object.entries`, with the reason in place of an unreadable field. */
+function fieldsOf(value: object): [string, unknown][] {
+  return Object.keys(value).map(key => [key, attemptToRead(() => (value as Record<string, unknown>)[key])])
 }
 
 /** A poll result that is not satisfied, with a description of what was observed. */

@@ -13,6 +13,7 @@ import { NoteTaker } from './notes.ts'
 import { resolveId } from '../../history/stored-ids.ts'
 import { noSourceSteps, type SourceSteps, type StepCluster } from '../source-steps.ts'
 import { AccessError } from '../../access.ts'
+import { Unreadable } from '../../unreadable.ts'
 import { mistakeInPoll, requireExpectation } from './expectation-mistakes.ts'
 import { notingWhy } from '../../history/activity.ts'
 
@@ -77,6 +78,8 @@ export class Story {
   readonly dryRun: boolean = false
   /** @internal Makes `t.run()` and the other steps that take a source. */
   sourceSteps: (cluster: StepCluster) => SourceSteps = () => noSourceSteps
+  /** @internal Why the cluster's state is in doubt: an assertion was unreadable, and the scenario has gone on. */
+  doubt: Error | undefined
   readonly #history: HistoryWriter
   readonly #evidence: EvidenceFolder
   readonly #scenario: string
@@ -171,7 +174,8 @@ export class Story {
 
   /**
    * Asserts a condition, and records what was expected and observed. Rejects with `ExpectationFailed` if it does not
-   * hold. If its check is left out or a reading is unavailable, it records that and asserts nothing.
+   * hold. If its check is left out or a reading is unavailable, it records that and asserts nothing. If Haywire does
+   * not understand the product's answer, the assertion is inconclusive, and resolves with undefined.
    */
   async expect<T>(title: string, expectation: Expectation<T>): Promise<T | undefined> {
     requireExpectation(title, expectation)
@@ -197,16 +201,7 @@ export class Story {
       if (action)
         this.#history.append({ type: 'step', step, phase: 'begin', title, stage: this.#stage, action, ...recorded })
       if (expectation.acts) await expectation.look(this.signal).catch(() => undefined)
-      this.#history.append({
-        type: 'step',
-        step,
-        phase: 'end',
-        title: takenOut
-          ? message('step.taken-out', '{step} (not checked: {check} is left out)', { step: nested(title), check })
-          : message('step.not-checked', '{step} (not checked)', { step: nested(title) }),
-        stage: this.#stage,
-        ...(unwatched === undefined ? {} : { check, unwatched }),
-      })
+      this.#recordUnchecked({ step, title, check }, unwatched)
       return undefined
     }
     this.#history.append({ ...common, phase: 'begin' })
@@ -214,6 +209,7 @@ export class Story {
     using taker = new NoteTaker()
     let productError = false
     let caveat: string | undefined
+    let leftOut: Unreadable[] = []
     const observe = async (signal: AbortSignal): Promise<PollResult<T>> => {
       const result = await taker
         .during(async () => expectation.look(signal))
@@ -225,6 +221,7 @@ export class Story {
       // It says nothing about the cluster.
       if (mistake) throw new AccessError('broken', mistake)
       caveat = result.caveat
+      leftOut = result.leftOut ?? []
       return result
     }
     const end = async (outcome: Outcome, observed: string, wait?: NotObserved): Promise<void> => {
@@ -244,15 +241,42 @@ export class Story {
       })
       this.#unsettled.delete(title)
     }
+    const started = performance.now()
     try {
       const found = await this.#wait(title, { ...expectation, look: notingWhy(this.#history, step, observe) })
       await end('pass', observedAfter(nested(found.observed), found.tookMs))
+      for (const { message: why } of leftOut) this.#recordUnchecked({ step: this.#next(), title, check }, why)
       return found.value
     } catch (error) {
-      const failed = error instanceof NotObserved && !error.blind
-      await end(failed ? 'fail' : 'unknown', textOf(error), error instanceof NotObserved ? error : undefined)
-      throw failed ? new ExpectationFailed(`${title}: expected ${expected}; ${error.message}`, { cause: error }) : error
+      const wait = error instanceof NotObserved ? error : undefined
+      const unread = wait?.blind instanceof Unreadable ? wait.blind : undefined
+      if (unread?.isLeftOut) this.#recordUnchecked({ step, title, check }, unread.message)
+      else await end(wait && !wait.blind ? 'fail' : 'unknown', textOf(error), wait)
+      if (wait && !wait.blind)
+        throw new ExpectationFailed(`${title}: expected ${expected}; ${wait.message}`, { cause: error })
+      if (!unread || action) throw error
+      this.#unsettled.delete(title)
+      if (!unread.isLeftOut) this.doubt = wait
+      // Later steps may count on this time.
+      const leftMs = milliseconds(duration ?? '0s') - (performance.now() - started)
+      if (leftMs > 0) await pause(leftMs, undefined, { signal: this.signal })
+      return undefined
     }
+  }
+
+  /** Without a reason, its check is left out. */
+  #recordUnchecked({ step, title, check }: { step: string; title: string; check: string }, why?: string): void {
+    this.#history.append({
+      type: 'step',
+      step,
+      phase: 'end',
+      title:
+        why === undefined
+          ? message('step.taken-out', '{step} (not checked: {check} is left out)', { step: nested(title), check })
+          : message('step.not-checked', '{step} (not checked)', { step: nested(title) }),
+      stage: this.#stage,
+      ...(why === undefined ? {} : { check, unwatched: why }),
+    })
   }
 
   /** @internal Records an assertion of the scenario's own that failed before its turn, even after an abort. */

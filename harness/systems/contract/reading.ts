@@ -4,6 +4,7 @@ import type { Access } from '../../access.ts'
 import type { KeptBrowser } from '../../access/browser/browser.ts'
 import type { ClockOffset } from '../../checks/analysis/clocks.ts'
 import type { Target } from '../../target/target.ts'
+import type { Unreadable } from '../../unreadable.ts'
 
 export interface Reading<T extends Target = Target> {
   /** `event-log`: scenarios, checks and assertions name it in their `needs`, as they name a capability */
@@ -47,6 +48,8 @@ export interface ReadingResult {
   version?: string
   /** what is unexpected, although something was read */
   differs?: string
+  /** its facts that Haywire does not understand. The others are still judged */
+  unreadable?: Unreadable[]
   /** other labels that this cluster may use, by the key of the system's label: a page's column names, for example */
   instead?: Record<string, string>
   /** everything that it shows, by name, for comparison after the faults: settings, alarms, versions */

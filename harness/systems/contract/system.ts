@@ -28,6 +28,7 @@ import type { RebootSources } from '../../faults/node/reboot/method.ts'
 import type { Capability } from './capability.ts'
 import type { Configuration } from './configuration.ts'
 import type { Observer, ObserverParts } from './observer.ts'
+import type { FactName } from './fact.ts'
 import type { Reading } from './reading.ts'
 import type { Setup } from './setup.ts'
 import type { Words } from './labels.ts'
@@ -161,6 +162,10 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   words: Words
   /** what scenarios read from it; each must also work on a healthy cluster */
   readings(target: T): Reading<T>[]
+  /** the values of those readings that scenarios judge, each of which the target file can replace */
+  facts?: readonly FactName[]
+  /** the versions of the product whose documents these follow: `SSM On-Prem 8` */
+  modelled?: string
   /** the few facts of those readings that may differ after a fault: roles, counters, times */
   mayDiffer: MayDiffer[]
   /** product-specific state that must be unchanged on each node after a scenario */

@@ -1,8 +1,9 @@
 // Renders a recorded transcript as a terminal would show it, keeping the recording's line numbers.
 import { displayedLine } from '../../text/displayed-text.ts'
+import { Unreadable } from '../../unreadable.ts'
 
 /** Thrown if a product's output cannot be parsed with certainty. Haywire never guesses. */
-export class NotUnderstood extends Error {
+export class NotUnderstood extends Unreadable {
   override name = 'NotUnderstood'
   /** The line number in the original transcript, starting at 1. */
   readonly line: number

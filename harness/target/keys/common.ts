@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { longestMs, tooLong } from '../../time/duration.ts'
 import { limitKeys } from '../limit-names.ts'
 import { absolutePath, folder, name, selectivePattern, shellCommand, type ValuesOf } from './fields.ts'
+import { ownReading } from './readings.ts'
 import { source } from './source.ts'
 
 export const serviceClock = z.strictObject({
@@ -169,6 +170,10 @@ export const commonKeys = {
     textKind: 'prose',
     description: "Texts that differ from the product's documentation. `target check --accept` adds them.",
   }),
+  readings: z
+    .record(z.string(), ownReading)
+    .optional()
+    .describe('On a built-in product: sources that replace what Haywire reads, by the name of the reading or fact.'),
   unwatched: z.record(z.string(), z.string()).optional().meta({
     writtenAs: 'notChecked',
     textKind: 'prose',

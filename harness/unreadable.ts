@@ -1,0 +1,66 @@
+// The error for an answer that Haywire does not understand. It is missing evidence, and never a failure of the cluster.
+import { AccessError } from './access.ts'
+
+export interface UnreadableOptions extends ErrorOptions {
+  /** its key under `readings` and `notChecked` in the target file */
+  fact?: string | undefined
+  /** the output, and the lines that would make it readable */
+  repair?: string | undefined
+  /** it is listed under `notChecked`, so nothing may wait for it or judge it */
+  isLeftOut?: boolean | undefined
+}
+
+/** A step that ends with this error is inconclusive, and the scenario goes on. Its message is one line. */
+export class Unreadable extends AccessError {
+  override name = 'Unreadable'
+  readonly fact: string | undefined
+  readonly repair: string | undefined
+  readonly isLeftOut: boolean
+
+  constructor(message: string, { fact, repair, isLeftOut = false, ...options }: UnreadableOptions = {}) {
+    super('broken', message, options)
+    this.fact = fact
+    this.repair = repair
+    this.isLeftOut = isLeftOut
+  }
+}
+
+/** The value, or the reason why it is unreadable. Any other error is thrown. */
+export function attemptToRead<T>(read: () => T): T | Unreadable {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof Unreadable) return error
+    throw error
+  }
+}
+
+/** Undefined if the fact is listed under `notChecked`. One that is only unreadable still throws. */
+export function ifChecked<T>(read: () => T): T | undefined {
+  const value = attemptToRead(read)
+  if (!(value instanceof Unreadable)) return value
+  if (value.isLeftOut) return undefined
+  throw value
+}
+
+/**
+ * An object whose unreadable fields throw `Unreadable` when they are used. So the others can still be judged, and none
+ * is mistaken for an empty value.
+ */
+export function partlyReadable<T extends object>(fields: { [Key in keyof T]: () => T[Key] }): T {
+  const properties = Object.entries<() => unknown>(fields).map(([key, read]): [string, PropertyDescriptor] => {
+    const value = attemptToRead(read)
+    const get = (): never => {
+      throw value
+    }
+    return [key, { enumerable: true, ...(value instanceof Unreadable ? { get } : { value }) }]
+  })
+  return Object.defineProperties({}, Object.fromEntries(properties)) as T
+}
+
+/** Why fields of this value, at any depth, are unreadable. */
+export function unreadableIn(value: unknown): Unreadable[] {
+  if (typeof value !== 'object' || value === null) return []
+  const fields = Object.keys(value).map(key => attemptToRead(() => (value as Record<string, unknown>)[key]))
+  return [...new Set(fields.flatMap(field => (field instanceof Unreadable ? field : unreadableIn(field))))]
+}
