@@ -27,12 +27,14 @@ test.for(caseNames())('%s goes through a power loss and a partition with the min
   const hasClient = !['keepalived', 'pacemaker'].includes(name)
   // No preset can know a virtual address.
   const hasVip = !hasClient || name === 'mariadb'
+  // The preset's service is a systemd unit, and the image has no systemd.
+  const own = name === 'pacemaker' && { services: ['pacemakerd', 'corosync'] }
   expect(parse(readFileSync(join(folder, 'target.yaml'), 'utf8'))).toEqual({
     name: `contract-${name}`,
     extends: name,
     compose: 'docker-compose.yml',
     ...(hasClient && { workload: { prefix: 'hw' } }),
-    ...(hasVip && { endpoints: expect.any(Object), onNodes: { env: expect.any(Object) } }),
+    ...(hasVip && { endpoints: expect.any(Object), onNodes: { env: expect.any(Object), ...own } }),
   })
 })
 
