@@ -1,11 +1,20 @@
 // The console over SSH: xStatus, xConfiguration, xCommand. It needs a terminal, shows no prompt, and ends answers by OK.
 import { readFileSync } from 'node:fs'
 import ssh2, { type Connection, type ServerChannel } from 'ssh2'
+import { rewordingOf } from '../rewording/rewording.ts'
 import type { Author, Database, Row } from './database.ts'
 import { lists, product, type ListName } from './facts.ts'
 import type { LogName } from './log.ts'
 import type { Machine } from './machine.ts'
 import { printed, statusOf, type Tree } from './status.ts'
+
+const rewording = rewordingOf('expressway')
+/** The paths of settings are names that scripts use, and so are not reworded. */
+const reworded = (lines: string[]): string[] =>
+  rewording
+    .console(`${lines.join('\n')}\n`)
+    .split('\n')
+    .slice(0, -1)
 
 export function serveConsole(machine: Machine): void {
   const { installation, log } = machine
@@ -120,9 +129,9 @@ export function serveConsole(machine: Machine): void {
     const [word = '', ...rest] = command.split(/\s+/)
     const argument = command.slice(word.length).trim()
     const verbs: Record<string, () => string[] | Promise<string[]>> = {
-      xstatus: () => xStatus(machine, rest),
+      xstatus: () => reworded(xStatus(machine, rest)),
       xconfiguration: () => xConfiguration(machine.database, argument, author),
-      xcommand: () => xCommand(machine, argument, author),
+      xcommand: () => xCommand(machine, argument, author).then(reworded),
       eventlog: () => last('event', rest[0]),
       configlog: () => last('configuration', rest[0]),
       networklog: () => last('network', rest[0]),
@@ -135,7 +144,7 @@ export function serveConsole(machine: Machine): void {
       const lines = verb ? await verb() : undefined
       return [...(lines ?? [`Command not recognized: ${word}`, '']), lines ? 'OK' : 'ERROR', '', ''].join('\r\n')
     } catch (cause) {
-      return [(cause as Error).message, '', 'ERROR', '', ''].join('\r\n')
+      return [...reworded([(cause as Error).message]), '', 'ERROR', '', ''].join('\r\n')
     }
   }
   const last = (name: LogName, lines = '50'): string[] => log.last(name, Number(lines) || 50)

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { createServer } from 'node:https'
 import type { Socket } from 'node:net'
+import { rewordingOf } from '../rewording/rewording.ts'
 import { answerApi } from './api.ts'
 import type { Author } from './database.ts'
 import { product, timings } from './facts.ts'
@@ -101,7 +102,8 @@ export function serveWeb(machine: Machine): void {
     }
     outgoing.setHeader('Content-Type', 'text/html; charset=utf-8')
     if (page.bare) return void outgoing.end(page.show(visit))
-    outgoing.end(frame({ machine, page, body: page.show(visit), outcome, user: session.user, stopping }))
+    const html = frame({ machine, page, body: page.show(visit), outcome, user: session.user, stopping })
+    outgoing.end(rewordingOf('expressway').page(html))
   }
 
   function login(form: URLSearchParams | undefined, from: string, outgoing: ServerResponse): void {

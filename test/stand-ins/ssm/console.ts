@@ -1,5 +1,6 @@
 // The SSH login of `admin`: a Linux shell that can do little, and the product's console behind `onprem-console`.
 import ssh2 from 'ssh2'
+import { rewordingOf } from '../rewording/rewording.ts'
 import { choice } from './choices.ts'
 import type { Cluster } from './cluster.ts'
 import { haCommands, lastLogin } from './commands.ts'
@@ -8,6 +9,8 @@ import { hostKey } from './host-key.ts'
 import { log } from './log.ts'
 import { ports, settings } from './settings.ts'
 import { Terminal } from './terminal.ts'
+
+const rewording = rewordingOf('ssm')
 
 export function openConsole(cluster: Cluster, database: Database): void {
   const server = new ssh2.Server({ hostKeys: [hostKey()], ident: 'OpenSSH_7.4' }, client => {
@@ -84,7 +87,7 @@ export function openConsole(cluster: Cluster, database: Database): void {
       const name = line?.trim()
       if (name === undefined || name === 'exit' || name === 'quit') break
       const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-      if (command) await command(terminal)
+      if (command) await terminal.reworded(rewording, () => command(terminal))
       else if (name) terminal.print(`${choice.unknownCommand}${name}\n`)
     }
     terminal.completes = []

@@ -5,6 +5,7 @@ import { request } from 'node:https'
 import { hostname } from 'node:os'
 import { setTimeout as delay } from 'node:timers/promises'
 import ssh2 from 'ssh2'
+import { rewordingOf } from '../rewording/rewording.ts'
 import { choice } from './choices.ts'
 import { hostKey } from './host-key.ts'
 
@@ -21,7 +22,11 @@ new ssh2.Server({ hostKeys: [hostKey()], ident: 'Cisco-1.25' }, client => {
   client.on('session', accept =>
     accept().on('exec', (yes, _no, { command }) => {
       const channel = yes()
-      channel.write(`${run(command)}\n`.replaceAll('\n', '\r\n'))
+      channel.write(
+        rewordingOf('ssm')
+          .console(`${run(command)}\n`)
+          .replaceAll('\n', '\r\n'),
+      )
       channel.exit(0)
       channel.end()
     }),

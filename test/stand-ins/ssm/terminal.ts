@@ -1,5 +1,6 @@
 // A terminal as a program sees it over SSH: with a pty it echoes, edits and completes lines, without one it does not.
 import type { ServerChannel } from 'ssh2'
+import type { Rewording } from '../rewording/rewording.ts'
 import { choice } from './choices.ts'
 import { settings } from './settings.ts'
 
@@ -14,6 +15,7 @@ export class Terminal {
   private reader?: (line: string | undefined) => void
   private ended = false
   private sudoUntil = 0
+  private rewording?: Rewording
 
   constructor(channel: ServerChannel, kind: string) {
     this.channel = channel
@@ -31,7 +33,16 @@ export class Terminal {
 
   print(text: string): void {
     if (!this.channel.writable) return
-    this.channel.write(this.kind ? text.replaceAll('\n', '\r\n') : text)
+    // Prompts and echoes are no whole lines, and stay as they are.
+    const said = this.rewording && /.\n+$/.test(text) ? this.rewording.lines(text) : text
+    this.channel.write(this.kind ? said.replaceAll('\n', '\r\n') : said)
+  }
+
+  async reworded(rewording: Rewording, command: () => Promise<void>): Promise<void> {
+    this.print(rewording.before)
+    this.rewording = rewording
+    await command().finally(() => (this.rewording = undefined))
+    this.print(rewording.after)
   }
 
   /** The next line that is typed; nothing when the user has gone, or has pressed Ctrl-D. */

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { createServer, type Server } from 'node:https'
 import { setTimeout as delay } from 'node:timers/promises'
+import { rewordingOf } from '../rewording/rewording.ts'
 import { choice } from './choices.ts'
 import type { Application, Cluster } from './cluster.ts'
 import type { Database } from './database.ts'
@@ -104,7 +105,9 @@ export class Web implements Application {
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8')
 const html = {
   type: 'text/html',
-  text: text('page.html').replace('TITLE', choice.pageTitle).replace('CHOICES', JSON.stringify(choice)),
+  text: rewordingOf('ssm').page(
+    text('page.html').replace('TITLE', choice.pageTitle).replace('CHOICES', JSON.stringify(choice)),
+  ),
 }
 const pages: Record<string, { type: string; text: string }> = {
   '/': html,

@@ -1,7 +1,7 @@
 // What an operator types on a node: zsha, consul, virsh, systemctl, and shutdown.
 import { rmSync } from 'node:fs'
 import { configuration, managementVm, operator } from './cluster.ts'
-import { install, powerCommands, type Program } from './console.ts'
+import { install, powerCommands, reworded, type Program } from './console.ts'
 import type { Machine } from './machine.ts'
 import { memberTable } from './member-table.ts'
 import { zshaCommand } from './zsha-command.ts'
@@ -9,7 +9,7 @@ import { zshaCommand } from './zsha-command.ts'
 export const runningMark = '/var/lib/running'
 
 export function installCommands(machine: Machine) {
-  const zsha = zshaCommand(machine)
+  const zsha = reworded(zshaCommand(machine))
   const power = powerCommands(async () => {
     await machine.zsha.stop()
     machine.consul.stop()

@@ -1,6 +1,7 @@
 // Commands that are installed in a machine and answered by its daemon.
 import { chmodSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
+import { rewordingOf } from '../rewording/rewording.ts'
 import { onLine } from './lines.ts'
 
 export type Terminal = { out(text: string): void; err(text: string): void }
@@ -29,6 +30,16 @@ export function install(programs: Record<string, Program>) {
       })()
     })
   }).listen('/run/commands.sock')
+}
+
+export function reworded(program: Program): Program {
+  const rewording = rewordingOf('zstack')
+  return async (words, terminal) => {
+    terminal.out(rewording.before)
+    const code = await program(words, { ...terminal, out: text => terminal.out(rewording.lines(text)) })
+    terminal.out(rewording.after)
+    return code
+  }
 }
 
 /** The usual ways to switch a machine off or to start it again, two seconds later. */

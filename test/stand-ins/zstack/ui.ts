@@ -2,12 +2,13 @@
 import { readFileSync } from 'node:fs'
 import { createServer, request as ask, type IncomingMessage, type ServerResponse } from 'node:http'
 import { text } from 'node:stream/consumers'
+import { rewordingOf } from '../rewording/rewording.ts'
 import { page as words } from './choices.ts'
 import { hash } from './seed.ts'
 
 export function serveUi({ broken }: { broken: string }) {
   const html = readFileSync(`${import.meta.dirname}/ui.html`, 'utf8')
-  const page = html.replace('$BROKEN', broken).replace('$WORDS', JSON.stringify(words))
+  const page = rewordingOf('zstack').page(html.replace('$BROKEN', broken).replace('$WORDS', JSON.stringify(words)))
   createServer((request, response) => {
     response.on('error', () => undefined)
     if (request.url === '/health') {
