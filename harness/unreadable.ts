@@ -25,6 +25,17 @@ export class Unreadable extends AccessError {
   }
 }
 
+/** An `Unreadable` as results have it. */
+export interface Unread {
+  fact?: string
+  why: string
+  repair?: string
+}
+
+export function unreadOf({ fact, message: why, repair }: Unreadable): Unread {
+  return { why, ...(fact && { fact }), ...(repair && { repair }) }
+}
+
 /** The value, or the reason why it is unreadable. Any other error is thrown. */
 export function attemptToRead<T>(read: () => T): T | Unreadable {
   try {

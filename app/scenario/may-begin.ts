@@ -17,6 +17,7 @@ import { asksFor, lackingFor } from '../catalogue/capabilities.ts'
 import { damageOf } from '../catalogue/choose.ts'
 import { refusedBy } from '../catalogue/dry-run.ts'
 import { earlierLeftovers, nodesThatAreOff } from './preconditions.ts'
+import { replacedIn } from '../../harness/systems/index.ts'
 import { readAll, uncheckedBy, type ReadingFound } from './readings.ts'
 import { headOf, type ScenarioResult } from './result.ts'
 import type { Session } from './session.ts'
@@ -166,7 +167,8 @@ export async function readInPeace(
   if (target.twin || session.readInPeace) return undefined
   const read = (only: (reading: Reading) => boolean): Promise<ReadingFound[]> =>
     readAll(target, { ...session, signal, only })
-  const found = await read(({ name }) => target.unwatched?.[name] === undefined)
+  const replaced = replacedIn(target)
+  const found = await read(({ name }) => name in replaced || target.unwatched?.[name] === undefined)
   // A reading that only timed out stays in: dropping it would hide failures for the whole run.
   const odd = new Set(found.flatMap(({ reading, differs, unreadable }) => ((differs ?? unreadable) ? reading : [])))
   const findings =
@@ -175,7 +177,7 @@ export async function readInPeace(
       : [...found.filter(({ reading }) => !odd.has(reading)), ...(await read(({ name }) => odd.has(name)))]
   // Those facts are left out from now on, so the baseline needs a new reading.
   session.readInPeace = findings.filter(({ unreadable }) => !unreadable)
-  target.unwatched = { ...target.unwatched, ...uncheckedBy(findings) }
+  target.unwatched = { ...target.unwatched, ...replaced, ...uncheckedBy(findings) }
   const lacking = lackingFor(target, scenario)
   return lacking === undefined ? undefined : notBegun(scenario, 'skipped', lacking)
 }

@@ -1,11 +1,12 @@
 // Reads the entries of a system's table, without changing anything.
 import { AccessError, type Access } from '../../harness/access.ts'
 import type { KeptBrowser } from '../../harness/access/browser/browser.ts'
+import { NoteTaker } from '../../harness/scenario/steps/notes.ts'
 import { targetReadings } from '../../harness/systems/index.ts'
 import type { ReadingResult, Reading } from '../../harness/systems/contract/reading.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { aborted, limited } from '../../harness/time/deadline.ts'
-import { Unreadable } from '../../harness/unreadable.ts'
+import { Unreadable, unreadOf, type Unread } from '../../harness/unreadable.ts'
 
 export interface ReadingFound extends Omit<ReadingResult, 'unreadable'> {
   /** the reading's name */
@@ -16,7 +17,9 @@ export interface ReadingFound extends Omit<ReadingResult, 'unreadable'> {
   /** Haywire's own browser or connection broke, which says nothing about the product */
   blind?: true
   /** why Haywire does not understand it or some of its facts, and what the target file needs */
-  unreadable?: { fact?: string; why: string; repair?: string }[]
+  unreadable?: Unread[]
+  /** with `keepsOutput`: what was read last, if it differs */
+  shown?: string
   /** how long it waited in vain, if it did not fail at once */
   waitedMs?: number
 }
@@ -28,6 +31,8 @@ export interface ReadOptions {
   only?: (reading: Reading) => boolean
   /** called for each as soon as it is read */
   found?: (finding: ReadingFound) => void
+  /** to show the output of a reading that differs. Not within a step, which keeps that as its evidence */
+  keepsOutput?: boolean
 }
 
 /** Timeout for one reading, in ms: a console may wait for an unresponsive service, and a page for its data. */
@@ -42,7 +47,7 @@ const loadedAfterMs = 10_000
 /** Nodes and pages are read in parallel, but one reading at a time on each node, which may allow few sessions. */
 export async function readAll(
   target: Target,
-  { access, browser, signal, only = () => true, found = () => undefined }: ReadOptions,
+  { access, browser, signal, only = () => true, found = () => undefined, keepsOutput }: ReadOptions,
 ): Promise<ReadingFound[]> {
   const readings = targetReadings(target).filter(only)
   const round = {}
@@ -51,9 +56,10 @@ export async function readAll(
     const { name, called, source, node } = reading
     const subject = { reading: name, called, source, ...(node === undefined ? {} : { node }) }
     const started = performance.now()
-    const { unreadable = [], ...seen } = await reading
-      .read({ target, access, browser, round, signal: limit.signal })
-      .catch((error: unknown): ReadingResult & Pick<ReadingFound, 'blind' | 'waitedMs'> => {
+    using taker = new NoteTaker()
+    const take = (): Promise<ReadingResult> => reading.read({ target, access, browser, round, signal: limit.signal })
+    const { unreadable = [], ...seen } = await (keepsOutput ? taker.during(take) : take()).catch(
+      (error: unknown): ReadingResult & Pick<ReadingFound, 'blind' | 'waitedMs'> => {
         signal.throwIfAborted()
         const why = limit.expired ? `no answer within ${limitMs / 1000} s` : (error as Error).message
         const blind = error instanceof AccessError && ['broken', 'host-changed'].includes(error.kind)
@@ -65,11 +71,11 @@ export async function readAll(
           ...(blind && { blind }),
           ...(waitedMs >= shortestTimeoutMs && { waitedMs }),
         }
-      })
-    const unread = unreadable.flatMap(({ fact, message: why, repair, isLeftOut }) =>
-      isLeftOut ? [] : { why, ...(fact && { fact }), ...(repair && { repair }) },
+      },
     )
-    const finding = { ...subject, ...seen, ...(unread.length > 0 && { unreadable: unread }) }
+    const unread = unreadable.filter(({ isLeftOut }) => !isLeftOut).map(unreadOf)
+    const shown = seen.differs === undefined ? undefined : taker.notes.at(-1)?.text()
+    const finding = { ...subject, ...seen, ...(unread.length > 0 && { unreadable: unread }), ...(shown && { shown }) }
     found(finding)
     return finding
   }

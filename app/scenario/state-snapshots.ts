@@ -12,6 +12,7 @@ import type { Target } from '../../harness/target/target.ts'
 import { now } from '../../harness/time/clock.ts'
 import type { Duration } from '../../harness/time/duration.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
+import type { Unread } from '../../harness/unreadable.ts'
 import { readAll, type ReadingFound } from './readings.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
 import { sealed } from './sealed.ts'
@@ -268,7 +269,7 @@ async function readWhileDue(
   )
 }
 
-function sayUnreadable(unreadable: NonNullable<ReadingFound['unreadable']>): string {
+function sayUnreadable(unreadable: Unread[]): string {
   return unreadable.map(({ why }) => why).join('; ')
 }
 

@@ -17,6 +17,7 @@ import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-root.ts'
 import { versionOn } from '../../harness/source.ts'
 import { inspectPower } from '../../harness/faults/node/power-off.ts'
+import { Unreadable, unreadOf, type Unread } from '../../harness/unreadable.ts'
 import { KubectlError } from '../../harness/host/kubectl.ts'
 
 /** The result of testing one thing that the target file configures. */
@@ -40,6 +41,8 @@ export interface TargetFinding {
   programs?: string[]
   /** faults that a root shell found to be unsafe on the node */
   hazards?: Hazard[]
+  /** it fails only because Haywire does not understand the product's answer */
+  unreadable?: Unread
 }
 
 type Seen = string | (Pick<Required<TargetFinding>, 'programs'> & Pick<TargetFinding, 'hazards'>)
@@ -97,6 +100,7 @@ async function runTests(
         ...subject,
         works: false,
         ...(error instanceof Lacking ? { programs: error.programs } : {}),
+        ...(error instanceof Unreadable && { unreadable: unreadOf(error) }),
         told: limit.expired ? `no answer within ${limitMs / 1000} s` : reason(error),
       }),
     )
@@ -154,7 +158,7 @@ function commandTestsOf(target: Target, access: Access): Test[] {
 
 /** The error's message, with advice if there is any. */
 export function explainError(error: unknown): string {
-  if (error instanceof KubectlError) return error.message
+  if (error instanceof KubectlError || error instanceof Unreadable) return error.message
   // Reading a source rethrows every failure as `broken`, whose advice would blame the network.
   if (error instanceof AccessError && error.cause instanceof AccessError && error.cause.message === error.message)
     return explainError(error.cause)

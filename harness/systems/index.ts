@@ -44,9 +44,16 @@ export function systemOf({ system }: Pick<Target, 'system'>): System {
 /** All readings of a healthy cluster: what the product shows, and the machines' settings. */
 export function targetReadings(target: Target): Reading[] {
   return [...systemOf(target).readings(target), ...machineReadings(target)].map(reading => {
-    const source = replacementOf(reading.name, target, systemOf(target).facts ?? [])
+    const source = replacementOf(reading.name, target, systemOf(target).facts)
     return source ? replaced(reading, source) : reading
   })
+}
+
+/** The readings whose built-in steps cannot run, because the target file has its own source. With the reason. */
+export function replacedIn(target: Target): Record<string, string> {
+  const names = Object.keys(target.readings ?? {}).filter(name => replacementOf(name, target, systemOf(target).facts))
+  const why = "the target file's own source replaces it, and is only compared before and after the faults"
+  return Object.fromEntries(names.map(name => [name, why]))
 }
 
 /** The writer that creates and removes test data. Rejects if the product has none. */

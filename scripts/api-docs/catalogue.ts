@@ -29,6 +29,18 @@ export function faultTables(): string {
     .join('\n\n')
 }
 
+export function factTable(): string {
+  const rows = Object.values(systems).flatMap(({ name: system, facts = [] }) =>
+    facts.map(({ name, called, values = [], isList }) => [
+      displayId('system', system),
+      code(name),
+      capitalized(called),
+      [isList && 'A list', values.length > 0 && code(...values)].filter(Boolean).join(' of '),
+    ]),
+  )
+  return table(['System', 'Fact', 'What it is', 'Values'], rows)
+}
+
 export function checkTables(): string {
   return bySystem
     .map(({ name: system, checks }) => {

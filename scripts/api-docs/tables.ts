@@ -1,7 +1,7 @@
 // Fills the generated regions of the reference pages.
 import { globSync, readFileSync } from 'node:fs'
 import { buildProgram } from '../../app/cli/program.ts'
-import { checkTables, faultTables, toleranceTable } from './catalogue.ts'
+import { checkTables, factTable, faultTables, toleranceTable } from './catalogue.ts'
 import { commandSections } from './commands.ts'
 import { formerCommandTable, formerIdTable, formerKeyTable } from './former-names.ts'
 import { withRegions } from './markdown.ts'
@@ -15,6 +15,7 @@ export async function pagesWithTables(): Promise<Map<string, string>> {
     limits: await limitTable(),
     faults: faultTables(),
     checks: checkTables(),
+    facts: factTable(),
     tolerances: toleranceTable(),
     'former-ids': formerIdTable(),
     'former-commands': formerCommandTable(),

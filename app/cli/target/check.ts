@@ -15,9 +15,10 @@ import { readTargetFile } from '../../targets/target-file.ts'
 import { onEach, withPrograms } from '../../targets/inspect-as-root.ts'
 import { readAll, uncheckedBy, type ReadingFound, type ReadOptions } from '../../scenario/readings.ts'
 import { additionsTo, reachOf, type Addition, type RunnableScenarios } from '../../catalogue/would-add.ts'
-import { accessTo } from '../../../harness/systems/index.ts'
+import { accessTo, replacedIn, systemOf } from '../../../harness/systems/index.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { describeAccepted, proposalsFor, writeAccepted, type Accepted } from './accept.ts'
+import { describeRepairs } from './unreadable.ts'
 import { askAt } from './ask.ts'
 import { displayIds } from '../../../harness/history/stored-ids.ts'
 import { jsonText } from '../../../reports/plain-ids.ts'
@@ -66,7 +67,13 @@ async function check(
   const untested = untestedIn(target)
   for (const line of untestedLines(untested)) print(line)
   const healthy = findings.some(({ what, works }) => what === 'health' && works)
-  const { readings, accepted } = healthy ? await readInPeace(target, print) : nothingRead
+  const broken = findings.filter(({ works }) => !works)
+  // The owner can then repair all of them at once.
+  const isOnlyWording = broken.length > 0 && broken.every(({ unreadable }) => unreadable)
+  const read = healthy || isOnlyWording ? await readInPeace(target, print) : nothingRead
+  // What a broken cluster shows must not end up in the file.
+  const { readings, accepted } = healthy ? read : { ...read, accepted: nothingRead.accepted }
+  for (const line of [...describeVersions(target, readings), ...describeRepairs(findings, readings)]) print(line)
   const proposals = describeAccepted(accepted)
   if (proposals.length > 0) {
     if (accept) writeAccepted(file, accepted)
@@ -76,7 +83,6 @@ async function check(
   // A run uses only the labels that are in the file.
   const { words, unwatched } = accept ? accepted : { words: {}, unwatched: uncheckedBy(readings) }
   const scenarios = await chooseFor([], { system: target.system, real: target.name }, {})
-  const broken = findings.filter(({ works }) => !works)
   // If the root shell works and only a program is missing, a run can do without that program.
   const first = broken
     .filter(({ what, programs }) => what === 'console' || what === 'pages' || (what === 'root' && !programs))
@@ -87,7 +93,7 @@ async function check(
     withFullPowerControl({
       ...target,
       words: { ...target.words, ...words },
-      unwatched: { ...target.unwatched, ...unwatched },
+      unwatched: { ...target.unwatched, ...replacedIn(target), ...unwatched },
     }),
     findings.filter(({ node }) => node === undefined || !unreached.includes(node)),
   )
@@ -100,7 +106,7 @@ async function check(
     process.stdout.write(`${jsonText({ ...result, ...(untested.length > 0 && { untested }) })}\n`)
   }
   if (broken.length > 0) throw new ExitError(exitCodes.unfit, sayNotReady(broken, file))
-  const differing = readings.filter(({ differs }) => differs !== undefined).length
+  const differing = readings.filter(({ differs, unreadable }) => differs ?? unreadable).length
   const passed = `${count(findings.length, 'test')} of ${file} passed`
   const doubt = differing > 0 ? `, ${count(differing, 'reading')} differed` : ''
   print(
@@ -136,7 +142,7 @@ async function readInPeace(
   const read = async (target: Target, more: Pick<ReadOptions, 'only' | 'found'>): Promise<ReadingFound[]> => {
     const access = accessTo(target)
     try {
-      return await readAll(target, { access, browser, signal, ...more })
+      return await readAll(target, { access, browser, signal, keepsOutput: true, ...more })
     } finally {
       await access.close()
     }
@@ -152,11 +158,18 @@ async function readInPeace(
   }
 }
 
-function describeReading({ called, node, told, differs, source }: ReadingFound): string {
+function describeReading({ called, node, told, differs, unreadable, source }: ReadingFound): string {
   const subject = node === undefined ? called : `${called} of ${node}`
-  return differs === undefined
+  const problem = differs ?? unreadable?.map(({ why }) => why).join('\n')
+  return problem === undefined
     ? `reads  ${subject}${told === '' ? '' : `: ${told}`}`
-    : `DIFFERS  ${subject}: ${differs.replaceAll('\n', '\n         ')}\n         expected by ${source}`
+    : `DIFFERS  ${subject}: ${problem.replaceAll('\n', '\n         ')}\n         expected by ${source}`
+}
+
+function describeVersions(target: Target, readings: ReadingFound[]): string[] {
+  const { modelled } = systemOf(target)
+  const shown = [...new Set(readings.flatMap(({ version }) => version ?? []))].join(', ')
+  return modelled ? [`\nHaywire was modelled on ${modelled}.${shown && ` This cluster shows version ${shown}.`}`] : []
 }
 
 export function sayNotReady(broken: TargetFinding[], file: string): string {

@@ -68,13 +68,7 @@ function explanationOf(view: ScenarioView, { t, within, unseen: unobserved, timi
 }
 
 export function namesInSteps(view: ScenarioView): string[] {
-  return [
-    ...new Set(
-      evidenceOf(view).steps.flatMap(({ check, unwatched }) =>
-        typeof check === 'string' && unwatched === undefined ? [check] : [],
-      ),
-    ),
-  ]
+  return [...new Set(checkedSteps(view).flatMap(({ check }) => (typeof check === 'string' ? [check] : [])))]
 }
 
 /** Why all assertions of this check were skipped; undefined if one was made. */
@@ -85,10 +79,16 @@ export function uncheckedIn(view: ScenarioView, name: string): string | undefine
 }
 
 function asserted(view: ScenarioView, name: string): StepEvent[] {
-  const own = evidenceOf(view).steps.filter(({ check }) => check === name)
-  // An assertion may find only after its beginning that its facts are not checked.
-  const unchecked = new Set(own.flatMap(({ step, unwatched }) => (unwatched === undefined ? [] : step)))
-  return own.filter(({ step }) => !unchecked.has(step))
+  return checkedSteps(view).filter(({ check }) => check === name)
+}
+
+/** An assertion may find only after its beginning that its facts are not checked. */
+function checkedSteps(view: ScenarioView): StepEvent[] {
+  const { steps } = evidenceOf(view)
+  const unchecked = new Set(steps.flatMap(({ step, unwatched }) => (unwatched === undefined ? [] : step)))
+  return steps.filter(({ step, phase, unwatched }) =>
+    phase === 'begin' ? !unchecked.has(step) : unwatched === undefined,
+  )
 }
 
 function findingOf(step: StepEvent): Finding {

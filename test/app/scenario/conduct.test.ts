@@ -11,6 +11,7 @@ import { watchedTooBriefly } from '../../../harness/checks/analysis/recovery.ts'
 import { readHistory } from '../../../harness/history/history.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import { systemWith } from '../../../harness/systems/contract/system.ts'
+import { Unreadable } from '../../../harness/unreadable.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
 import { simulateTime } from '../../until-end.ts'
@@ -354,4 +355,63 @@ test.for([
   }
   await conduct(scenario(body, { uses: ['workload'], limit: '1min' }), run)
   expect(waitedMs).toBeCloseTo(expectedMs, -2)
+})
+
+const unreadablePage = {
+  check: 'gui-as-documented',
+  expected: 'Degraded',
+  look: () => Promise.reject(new Unreadable('it shows "Impaired"', { repair: 'Add these lines' })),
+}
+const betweenLosses = (between: (story) => Promise<unknown>) =>
+  scenario(async cluster => {
+    const lease = await cluster.inject(powerOff('primary-node'))
+    await between(cluster.story)
+    await lease.heal()
+    await using _off = await cluster.inject(powerOff('secondary-node'))
+  })
+
+test('after an unreadable assertion the scenario goes on, and is inconclusive', async () => {
+  const run = session()
+  const result = await conduct(
+    betweenLosses(story => story.expect('the page', unreadablePage)),
+    run,
+  )
+  expect(result).toMatchObject({ verdict: 'inconclusive', failures: [{ check: 'gui-as-documented' }] })
+  expect(JSON.stringify(result.failures)).toContain('Add these lines')
+  expect(run.access.done).toContain('secondary-node: power off')
+})
+
+test('a failure after an unreadable assertion is still found', async () => {
+  const wrong = async () => ({ value: 0, satisfied: false, observed: 'two masters' })
+  const result = await conduct(
+    betweenLosses(async story => {
+      await story.expect('the page', unreadablePage)
+      await story.expect('the console', { check: 'console-as-documented', expected: 'one master', look: wrong })
+    }),
+    session(),
+  )
+  expect(result.verdict).toBe('fail')
+})
+
+test('after an unreadable assertion, a cluster that is not healthy gets no further fault', async () => {
+  let isHealthy = true
+  const run = session({ healthy: () => isHealthy })
+  simulateTime()
+  const body = betweenLosses(story => ((isHealthy = story.dryRun), story.expect('the page', unreadablePage)))
+  const result = await conduct({ ...body, limit: '10min' }, run)
+  expect(result).toMatchObject({ verdict: 'inconclusive', endedEarly: expect.stringContaining('"Impaired"') })
+  expect(run.access.done).toEqual(['primary-node: power off', 'primary-node: power on'])
+})
+
+test('an assertion whose facts are all under notChecked is named, and does not wait', async () => {
+  const run = session()
+  const look = () => Promise.reject(new Unreadable('the state is not checked: gone', { isLeftOut: true }))
+  const result = await conduct(
+    betweenLosses(story => story.expect('the page', { ...unreadablePage, look, within: '5min' })),
+    run,
+  )
+  expect(result.verdict).toBe('pass')
+  expect(readHistory(run.context.historyPath).filter(event => 'unwatched' in event)).toMatchObject([
+    { title: 'the page (not checked)', unwatched: 'the state is not checked: gone' },
+  ])
 })

@@ -23,9 +23,9 @@ function watched(...shown) {
       for (const node of nodes) found({ ...reading, node, ...(next[node] ?? next) })
     },
   })
-  const told = () =>
-    readHistory(`${folder}/history.jsonl`).map(({ node, value }) => [value.at, node, value.facts ?? value.unread])
-  return { faces: snapshots, told, asked }
+  const samples = () => readHistory(`${folder}/history.jsonl`)
+  const told = () => samples().map(({ node, value }) => [value.at, node, value.facts ?? value.unread])
+  return { faces: snapshots, told, asked, samples }
 }
 
 test('an alarm that goes is waited for, where it was seen', async () => {
@@ -119,4 +119,25 @@ test.for([
   await snapshots.before(untilEnd())
   simulateTime()
   expect(await snapshots.after(untilEnd())).toEqual([])
+})
+
+const partlyRead = { facts: {}, unreadable: [{ why: 'the alarms are unreadable' }] }
+
+test('after the recovery, a reading with an unreadable fact is missing, not changed', async () => {
+  const { faces: snapshots, told } = watched({ facts: { Alarms: '' } }, partlyRead)
+  await snapshots.before(untilEnd())
+  simulateTime()
+  await snapshots.after(untilEnd())
+  expect(told()).toContainEqual(['after', 'b', 'the alarms are unreadable'])
+})
+
+test('during a fault, an unreadable entry is read once, and is missing evidence', async () => {
+  const { faces: snapshots, asked, samples } = watched({ facts: { Alarms: '' } }, partlyRead)
+  await snapshots.before(untilEnd())
+  await snapshots.during({ faulted: ['a'] }, untilEnd())
+  expect(asked).toEqual(['ab', 'b'])
+  expect(samples().map(({ value, error }) => error ?? value.unread)).toEqual([
+    ...Array(3).fill(undefined),
+    'the alarms are unreadable',
+  ])
 })

@@ -1,20 +1,22 @@
-// Tells the owner of a product how to make a fact readable: the output, and the lines to add to the target file.
+// Tells the owner of a product how to make a fact or a reading readable: the output, and the lines to add.
 import type { FactName } from '../../contract/fact.ts'
 import { emptyList } from './own-values.ts'
 
 const mostLines = 60
 const mostCharacters = 200
+const toAdd = 'To read it, add this to the target file:'
 
 /** `shown` is the output without secrets. */
 export function repairFor(fact: FactName, shown: string, { isReplaced }: { isReplaced: boolean }): string {
-  return [
-    ...excerptOf(shown),
-    isReplaced ? 'Correct this entry of the target file:' : 'To read it, add this to the target file:',
-    '  readings:',
-    `    ${fact.name}:`,
-    ...keysFor(fact).map(line => `      ${line}`),
-    `If the product does not show it, list ${fact.name} under \`notChecked\`. See docs/guides/other-versions.md.`,
-  ].join('\n')
+  const heading = isReplaced ? 'Correct this entry of the target file:' : toAdd
+  return [...excerptOf(shown), heading, ...entryFor(fact.name, keysFor(fact))].join('\n')
+}
+
+/** For a whole reading. Without a node, it is read at the clients' endpoint. */
+export function repairForReading(name: string, node: string | undefined, shown: string | undefined): string {
+  const source =
+    node === undefined ? 'page: URL  # or `url` or `clientCommand`' : 'command: COMMAND  # or `url` or `page`'
+  return [...(shown === undefined ? [] : excerptOf(shown)), toAdd, ...entryFor(name, [source])].join('\n')
 }
 
 export function excerptOf(shown: string): string[] {
@@ -25,6 +27,15 @@ export function excerptOf(shown: string): string[] {
     'The output was:',
     ...lines.slice(0, mostLines).map(line => `  | ${line.slice(0, mostCharacters).trimEnd()}`),
     ...(left > 0 ? [`  | (${left} more lines)`] : []),
+  ]
+}
+
+function entryFor(name: string, keys: string[]): string[] {
+  return [
+    '  readings:',
+    `    ${name}:`,
+    ...keys.map(line => `      ${line}`),
+    `If the product does not show it, list ${name} under \`notChecked\`. See docs/guides/other-versions.md.`,
   ]
 }
 

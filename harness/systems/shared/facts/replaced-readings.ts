@@ -12,7 +12,7 @@ import { emptyList, saysHowToRead } from './own-values.ts'
 import { excerptOf } from './repair.ts'
 
 /** The source that stands in for a whole reading. One with facts takes its source when it reads them. */
-export function replacementOf(name: string, target: Target, facts: readonly FactName[]): OwnReading | undefined {
+export function replacementOf(name: string, target: Target, facts: readonly FactName[] = []): OwnReading | undefined {
   return hasFacts(name, facts) || facts.some(fact => fact.name === name) ? undefined : target.readings?.[name]
 }
 

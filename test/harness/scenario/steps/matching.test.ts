@@ -1,6 +1,7 @@
 // Expected fields are compared one by one, and other fields may have any value.
 import { expect, test } from 'vitest'
 import { say, shows } from '../../../../harness/scenario/steps/matching.ts'
+import { partlyReadable, Unreadable } from '../../../../harness/unreadable.ts'
 
 const page = {
   cluster: 'Degraded',
@@ -49,4 +50,29 @@ test('any plain value is one line', () => {
   expect(say({ a: { b: '', c: [] }, d: undefined, e: null, f: [1, { g: true }] })).toBe(
     'a b: (blank), a c: none, d: absent, e: null, f: [1; g: true]',
   )
+})
+
+const partly = (options = {}) => ({
+  status: partlyReadable({
+    role: () => 'master',
+    lag: (): number => {
+      throw new Unreadable('the lag is unreadable', options)
+    },
+  }),
+})
+
+test('an unreadable field is no match, but does not hide a wrong one', () => {
+  expect(() => shows(partly(), { status: { role: 'master', lag: 0 } })).toThrow('the lag is unreadable')
+  expect(shows(partly(), { status: { role: 'master' } }).satisfied).toBe(true)
+  expect(shows(partly(), { status: { role: 'slave', lag: 0 } })).toMatchObject({
+    satisfied: false,
+    observed: 'status role: master',
+  })
+  expect(say(partly())).toBe('status role: master, status lag: (unreadable)')
+})
+
+test('a field that is not checked is named, and is no match by itself', () => {
+  const { satisfied, leftOut } = shows(partly({ isLeftOut: true }), { status: { role: 'master', lag: 0 } })
+  expect([satisfied, leftOut?.length]).toEqual([true, 1])
+  expect(() => shows(partly({ isLeftOut: true }), { status: { lag: 0 } })).toThrow(Unreadable)
 })
