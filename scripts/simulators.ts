@@ -1,27 +1,19 @@
 // `npm run simulators`: runs Haywire against independent simulators built only from the vendors' public documentation.
 // A healthy simulator must pass, and a broken one must fail the expected check.
 // `npm run simulators -- ssm-loopback` tests the demo's simulator, without root or a browser.
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+// `npm run simulators -- --reworded 200` runs seeded rewordings instead, and `--from 17` begins with that seed.
+import { parseArgs } from 'node:util'
 import { startSimulator } from './demo/simulator.ts'
 import { runArguments } from './run-arguments.ts'
+import { readTries, runInLab, stageOf, type Ran } from './simulators/lab.ts'
+import { tryRewordings } from './simulators/rewordings.ts'
 import { interrupted, say, script, shown } from './stages.ts'
-import { haywire } from './steps.ts'
 import { checksFailedIn, countOne, countScenarios, sum, type Counts } from './summary.ts'
 import { displayId } from '../harness/history/stored-ids.ts'
 
-/** The runs for one system. The keys of `broken` are arguments for `start --broken`. */
-interface Tries {
-  healthy: string[]
-  broken: Record<string, { scenario: string; check: string }>
-}
-
-const folder = 'test/stand-ins'
-
 async function tryAll(systems: string[]): Promise<Counts> {
-  const tries = JSON.parse(readFileSync(join(folder, 'tries.json'), 'utf8')) as Record<string, Tries>
   let counts: Counts = { passed: 0, failed: 0, skipped: 0 }
-  for (const [system, { healthy, broken }] of Object.entries(tries)) {
+  for (const [system, { healthy, broken }] of Object.entries(readTries())) {
     if (systems.length > 0 && !systems.includes(system)) continue
     const ran = await runOn(system, healthy)
     counts = sum(counts, countScenarios(ran.stdout, ran.exitCode))
@@ -36,15 +28,10 @@ async function tryAll(systems: string[]): Promise<Counts> {
   return counts
 }
 
-type Ran = { stdout: string; exitCode: number | null }
-
 function runOn(system: string, scenarios: string[], broken?: string): Promise<Ran> {
-  const how = broken === undefined ? [] : ['--broken', broken]
-  const stage = [`${system} simulator`, ...how].join(' ')
-  if (system === 'ssm-loopback') return runOnLoopback(stage, scenarios, broken)
-  const run = [...haywire, 'run', ...scenarios, '--json'].join(' ')
-  const own = `${run} --target "$LAB/target.yaml" --yes "$(sed -n 's/^name: //p' "$LAB/target.yaml")"`
-  return shown(stage, { stdout: 'pipe', group: true })`${folder}/lab run ${folder}/${system}/start ${how} sh -c ${own}`
+  return system === 'ssm-loopback'
+    ? runOnLoopback(stageOf(system, broken), scenarios, broken)
+    : runInLab(system, scenarios, { broken })
 }
 
 async function runOnLoopback(stage: string, scenarios: string[], broken: string | undefined): Promise<Ran> {
@@ -58,6 +45,9 @@ async function runOnLoopback(stage: string, scenarios: string[], broken: string 
 }
 
 await script(async () => {
-  const counts = await tryAll(process.argv.slice(2))
+  const options = { reworded: { type: 'string' }, from: { type: 'string', default: '1' } } as const
+  const { values, positionals: systems } = parseArgs({ options, allowPositionals: true })
+  const seeds = Array.from({ length: Number(values.reworded ?? 0) }, (_, index) => Number(values.from) + index)
+  const counts = await (values.reworded === undefined ? tryAll(systems) : tryRewordings(readTries(), seeds))
   return { code: Math.min(counts.failed, 1), counts }
 })

@@ -10,6 +10,7 @@ import { caseNames, readCase, versions } from '../presets/cases.ts'
 import { runTests } from '../run-tests.ts'
 import { say } from '../stages.ts'
 import { stagesOf, type TestStage } from '../test-plan.ts'
+import { readTries } from '../simulators/lab.ts'
 import { defectsForTheOtherChecks, inventedFailures, publishedFailures, withControls } from './failures.ts'
 import { checkTest, failing, passing, scriptItem, suite, type Item } from './items.ts'
 
@@ -23,7 +24,7 @@ export interface Stage {
 const clusters = ['keepalived', 'pacemaker', 'patroni', 'etcd']
 const products = Object.entries(twins).map(([twin, { system }]) => ({ twin, system }))
 const forOtherChecks = defectsForTheOtherChecks()
-const simulators = Object.keys(JSON.parse(readFileSync('test/stand-ins/tries.json', 'utf8')) as object)
+const simulators = Object.keys(readTries())
 
 /** A release needs a result for each of these. */
 export const releaseStages: Stage[] = [

@@ -1,0 +1,40 @@
+// Runs scenarios against a simulator, in a lab of its own.
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { shown } from '../stages.ts'
+import { haywire } from '../steps.ts'
+
+/** The runs for one system. Defects are named as for `start --broken`. */
+export interface Tries {
+  healthy: string[]
+  broken: Record<string, { scenario: string; check: string }>
+  /** the scenario of the seeded rewordings, and defects that it must not pass */
+  reworded?: { scenario: string; broken: string[] }
+}
+
+export interface Ran {
+  stdout: string
+  exitCode: number | null
+}
+
+const folder = 'test/stand-ins'
+
+export function readTries(): Record<string, Tries> {
+  return JSON.parse(readFileSync(join(folder, 'tries.json'), 'utf8')) as Record<string, Tries>
+}
+
+export function stageOf(system: string, broken: string | undefined): string {
+  return `${system} simulator${broken === undefined ? '' : ` --broken ${broken}`}`
+}
+
+export function runInLab(
+  system: string,
+  scenarios: string[],
+  { broken, seed = '' }: { broken?: string | undefined; seed?: number | '' },
+): Promise<Ran> {
+  const start = [`${folder}/${system}/start`, ...(broken === undefined ? [] : ['--broken', broken])]
+  const run = [...haywire, 'run', ...scenarios, '--json'].join(' ')
+  const own = `${run} --target "$LAB/target.yaml" --yes "$(sed -n 's/^name: //p' "$LAB/target.yaml")"`
+  const stage = stageOf(system, broken) + (seed && `, seed ${seed}`)
+  return shown(stage, { stdout: 'pipe', group: true })`env REWORDED=${seed} ${folder}/lab run ${start} sh -c ${own}`
+}
