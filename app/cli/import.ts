@@ -59,11 +59,12 @@ function commentsOn({ notes }: Imported, path: string): string[] {
   ]
 }
 
-function summaryOf({ plan: { cases }, columns, notes }: Imported, out: string): string[] {
+function summaryOf({ plan: { cases }, columns, rows, notes }: Imported, out: string): string[] {
   const steps = cases.flatMap(one => one.steps ?? [])
   return [
     `Wrote ${out}: ${count(cases.length, 'case')} with ${count(steps.length, 'manual step')}`,
     `Columns: ${columns.join(', ')}`,
+    `Rows: ${rows.inCases} in cases, ${count(rows.headings, 'heading')}, ${rows.leftOut} left out`,
     ...(notes.length > 0 ? ['Compare with the document (the top of the plan has the full list):'] : []),
     ...notes.map(({ what, where }) => `- ${what}${where.length > 0 ? `: ${sayFirst(where, 6)}` : ''}`),
     `Next: ${haywireCommand()} run ${commandLine([out])} --target TARGET`,

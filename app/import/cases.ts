@@ -2,21 +2,24 @@
 import { oneLine } from '../../reports/redact.ts'
 import type { Case } from '../catalogue/test-plan/schema.ts'
 import { isStepNumber } from './columns.ts'
-import type { CaseEntries, Entry } from './entries.ts'
+import type { CaseEntries, Entry, Reading } from './entries.ts'
 import { fields } from './headings.ts'
+import type { Ledger } from './ledger.ts'
 import { stepsOf, textIn } from './steps.ts'
-import { NotImportable, quoted, textOf, type Cell, type Note } from './table.ts'
+import { NotImportable, quoted, textOf, type Cell, type Note, type Row } from './table.ts'
 
-export function casesOf(found: CaseEntries[], note: Note): Case[] {
+export function casesOf(found: CaseEntries[], { note, ledger }: Reading): Case[] {
   const ids = new Ids(
     found.map(([first]) => first),
     note,
   )
   return found.flatMap((entries, index) => {
     const [first] = entries
-    const shown = shownOf(entries, note)
+    const shown = shownOf(entries, ledger, note)
     if (shown.length === 0) return []
     for (const entry of new Set([first, ...shown])) inspect(entry, note)
+    ledger.claim('inCases', rowsOf(shown.filter(hasText)))
+    if (!first.omitted && (textOf(first.id) || textOf(first.title))) ledger.claim('inCases', first.rows)
     const id = ids.of(index, first.place)
     const { steps, expected } = stepsOf(shown)
     const [firstLine = id] = (steps[0]?.manual ?? steps[0]?.task)?.split('\n') ?? []
@@ -32,20 +35,33 @@ export function casesOf(found: CaseEntries[], note: Note): Case[] {
   })
 }
 
-function shownOf(entries: CaseEntries, note: Note): Entry[] {
-  const [{ id, title, place }] = entries
-  const name = [...(id ?? []), ...(title ?? [])].map(({ text, removed }) => text || removed).join(' ')
-  const rest = entries.filter(entry => !isStruck(entry.steps?.length ? entry.steps : entry.expected))
-  if (isStruck(id) || isStruck(title) || rest.length === 0) {
-    note('Struck-out cases were left out', `${place} ${quoted(name)}`)
+function shownOf(entries: CaseEntries, ledger: Ledger, note: Note): Entry[] {
+  const [{ id, title }] = entries
+  const struck = entries.filter(entry => isStruck(entry.steps?.length ? entry.steps : entry.expected))
+  // In an export, the name of a case and its first step are two entries of one row.
+  const isGone = (entry: Entry): boolean => struck.some(({ place }) => place === entry.place) && !textOf(entry.steps)
+  if (isStruck(id) || isStruck(title) || entries.every(isGone)) {
+    ledger.explain('Struck-out cases were left out', rowsOf(entries))
     return []
   }
   return entries.flatMap(entry => {
-    if (entry.omitted) note('Hidden rows were left out', `${entry.place} ${quoted(name)}`)
-    else if (rest.includes(entry)) return entry
-    else note('Struck-out steps were left out, with their expected results', entry.place)
-    return entry.omitted ? [] : { place: entry.place, preconditions: entry.preconditions }
+    if (entry.omitted) return []
+    if (!struck.includes(entry)) return entry
+    const reason = 'Struck-out steps were left out, with their expected results'
+    const { place, rows, preconditions } = entry
+    // The row that names the case is not left out as a whole.
+    if (place === entries[0].place) note(reason, place)
+    else ledger.explain(reason, rows)
+    return { place, rows: [], preconditions }
   })
+}
+
+function rowsOf(entries: Entry[]): Row[] {
+  return entries.flatMap(({ rows }) => rows)
+}
+
+function hasText(entry: Entry): boolean {
+  return (['preconditions', 'steps', 'data', 'expected'] as const).some(field => textIn([entry], field) !== '')
 }
 
 function isStruck(cells: Cell[] = []): boolean {
@@ -79,19 +95,25 @@ const savedAsDate = new RegExp(
 
 class Ids {
   readonly #written: string[]
+  /** in lower case */
+  readonly #own: Set<string>
   readonly #given = new Set<string>()
   readonly #note: Note
 
   /** Takes the first entry of each case, including those that are left out. */
   constructor(entries: Entry[], note: Note) {
     this.#written = entries.map(({ id }) => oneLine(textOf(id) || (id?.[0]?.removed ?? '')))
+    this.#own = new Set(this.#written.map(id => id.toLowerCase()))
     this.#note = note
   }
 
   of(index: number, place: string): string {
     const wanted = this.#meant(index, place)
+    // An id that Haywire makes or changes is never that of another case in the document.
+    const isTaken = (id: string): boolean =>
+      this.#given.has(id.toLowerCase()) || (id !== this.#written[index] && this.#own.has(id.toLowerCase()))
     let id = wanted
-    for (let copy = 2; this.#given.has(id.toLowerCase()); copy++) id = `${wanted}~${copy}`
+    for (let copy = 2; isTaken(id); copy++) id = `${wanted}~${copy}`
     if (id !== wanted) this.#note('Repeated ids got a suffix', `${place} is ${id}`)
     this.#given.add(id.toLowerCase())
     return id
@@ -99,12 +121,9 @@ class Ids {
 
   #meant(index: number, place: string): string {
     const id = this.#written[index]
-    if (this.#written.every(one => one === '')) {
-      this.#note('No ids were found, so the cases are numbered from 1')
-      return String(index + 1)
-    }
     if (!id) {
-      this.#note('Cases without an id got one', `${place} is no-id-${index + 1}`)
+      if (this.#own.size === 1) this.#note('No ids were found, so the cases are numbered from no-id-1')
+      else this.#note('Cases without an id got one', `${place} is no-id-${index + 1}`)
       return `no-id-${index + 1}`
     }
     const [, section, number] = /^(\d+[.,])(\d+)$/.exec(id) ?? []

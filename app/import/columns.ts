@@ -30,14 +30,15 @@ export type Choice = Map<Column, { meaning: Meaning; rank: number }>
 export const howToName = `--column FIELD=COLUMN, as in --column steps=D. The fields are: ${fields.join(', ')}`
 
 export class Columns {
+  /** the fields for which the user wrote `none` */
+  readonly absent: Field[]
   readonly #named: NamedColumn[]
-  readonly #absent: Field[]
   readonly #found = new Set<NamedColumn>()
 
   constructor(named: NamedColumn[]) {
     const absent = named.filter(({ column }) => column.toLowerCase() === 'none')
     this.#named = named.filter(one => !absent.includes(one))
-    this.#absent = absent.map(({ field }) => field)
+    this.absent = absent.map(({ field }) => field)
   }
 
   /** Those of the user's names that no table had. */
@@ -56,9 +57,16 @@ export class Columns {
     const hasSteps = known.flat().some(meaning => meaning === 'steps' || meaning === 'expected')
     const alternates = all.length % 2 === 0 && all.every(({ length }, index) => length > 0 === (index % 2 === 0))
     const isForm = alternates && !known.flat().some(meaning => meaning === 'id' || meaning === 'title')
-    // A case may be called "Setup" or "Test", but no header starts with an id.
-    const startsWithId = /^[\p{L}_ .-]{0,12}\d[\d.-]*$/u.test(filled(cells)[0]?.text ?? '') && all[0]?.length === 0
-    return known.length > 1 && hasSteps && !isForm && !startsWithId
+    return known.length > 1 && hasSteps && !isForm && !this.#startsWithId(cells)
+  }
+
+  /** Whether a row names the columns of a header again, as in another language. Some of its words may be unknown. */
+  echoes({ cells }: Row, header: Row): boolean {
+    const same = filled(cells).filter(cell => {
+      const above = this.meaningsOf(header.cells[cells.indexOf(cell)]?.text ?? '')
+      return this.meaningsOf(cell.text).some(meaning => meaning !== 'other' && above.includes(meaning))
+    })
+    return same.length > 1 && !this.#startsWithId(cells)
   }
 
   /** If no headings are known, the first row that fills all the columns that the user named. */
@@ -71,13 +79,20 @@ export class Columns {
     })
   }
 
-  choose(columns: Column[], place: string): Choice {
-    const choice: Choice = new Map()
+  /** The columns that the user named. */
+  namedAmong(columns: Column[]): Map<Column, Field> {
+    const named = new Map<Column, Field>()
     for (const one of this.#named)
       for (const column of columns.filter(column => isCalled(column, one))) {
-        choice.set(column, { meaning: one.field, rank: ranks.named })
+        named.set(column, one.field)
         this.#found.add(one)
       }
+    return named
+  }
+
+  choose(columns: Column[], place: string): Choice {
+    const choice: Choice = new Map()
+    for (const [column, meaning] of this.namedAmong(columns)) choice.set(column, { meaning, rank: ranks.named })
     for (const column of columns.filter(column => !choice.has(column) && numbersSteps(column)))
       choice.set(column, { meaning: 'number', rank: ranks.clear })
     for (const rank of [ranks.clear, ranks.vague])
@@ -110,8 +125,14 @@ export class Columns {
       )
   }
 
+  /** A case may be called "Setup" or "Test", but no header starts with an id. */
+  #startsWithId(cells: Cell[]): boolean {
+    const text = filled(cells)[0]?.text ?? ''
+    return /^[\p{L}_ .-]{0,12}\d[\d.-]*$/u.test(text) && this.meaningsOf(text).length === 0
+  }
+
   #lacks(choice: Choice, field: Field): boolean {
-    return !this.#absent.includes(field) && !choice.values().some(({ meaning }) => meaning === field)
+    return !this.absent.includes(field) && !choice.values().some(({ meaning }) => meaning === field)
   }
 }
 
@@ -130,13 +151,14 @@ export function isStepNumber(text: string): boolean {
 
 function isCalled({ heading, letter }: Omit<Column, 'values'>, { column }: NamedColumn): boolean {
   if (/^[A-C]?[A-Z]$/i.test(column)) return letter === column.toUpperCase()
+  // In a very wide table, ID is still a heading.
+  if (letter === column && !isHeading(column)) return true
   return heading !== '' && keyOf(heading) === keyOf(column)
 }
 
-function numbersSteps({ heading, values }: Column): boolean {
-  const numbers = values.filter(isStepNumber)
-  const areNumbers = numbers.length > values.length / 2
-  return meaningsOf(heading).some(({ meaning }) => meaning === 'number' || (meaning === 'steps' && areNumbers))
+export function numbersSteps({ heading, values }: Column): boolean {
+  const areNumbers = (): boolean => values.filter(isStepNumber).length > values.length / 2
+  return meaningsOf(heading).some(({ meaning }) => meaning === 'number' || (meaning === 'steps' && areNumbers()))
 }
 
 /** "Test case" may head ids as well as titles. */

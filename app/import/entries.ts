@@ -1,10 +1,20 @@
 // Reads the rows below a header into the parts of a case.
 import { columnOf, sayColumn, type Choice, type Column, type Columns } from './columns.ts'
 import type { Meaning } from './headings.ts'
-import { filled, letterOf, quoted, textOf, type Cell, type Note, type Row } from './table.ts'
+import type { Ledger } from './ledger.ts'
+import { isHtml } from './markup/html.ts'
+import { withoutMarkup } from './markup/index.ts'
+import { filled, letterOf, textOf, type Cell, type Note, type Row } from './table.ts'
 
 /** A row of a list, or all labelled values of a form. */
-export type Entry = Omit<Row, 'cells'> & Partial<Record<Meaning, Cell[]>>
+export interface Entry extends Omit<Row, 'cells'>, Partial<Record<Meaning, Cell[]>> {
+  /** those that its texts come from */
+  rows: Row[]
+  /** the columns that it fills, apart from those of its name and its steps */
+  details?: Column[]
+  /** It is one step, even if it has a numbered list. */
+  isWhole?: boolean
+}
 
 /** The first has the id and the title. */
 export type CaseEntries = [Entry, ...Entry[]]
@@ -12,9 +22,12 @@ export type CaseEntries = [Entry, ...Entry[]]
 export interface Reading {
   columns: Columns
   note: Note
+  ledger: Ledger
   /** collects the columns that were used, such as `steps = D "Action"` */
   used: Set<string>
 }
+
+export const unusedColumns = 'Columns that were not used (see --column)'
 
 export function entriesBelow(
   header: Row,
@@ -31,10 +44,7 @@ export function entriesBelow(
     const distinct = [...new Set(cells)]
     const [only, other] = filled(cells)
     const spanned = new Set(cells.flatMap((cell, index) => (cell === only ? columnAt(index) : [])))
-    if (!other && spanned.size > 1 && spanned.has(inOrder.find(({ heading }) => heading) ?? columnAt(0))) {
-      leaveOut(row, reading.note)
-      return []
-    }
+    if (!other && spanned.size > 1 && spanned.has(inOrder.find(({ heading }) => heading) ?? columnAt(0))) return []
     // In Word, the borders of a row are often a little off those of its header.
     const isAlike = distinct.length === inOrder.length
     const parts = Map.groupBy(
@@ -48,7 +58,10 @@ export function entriesBelow(
   const all = [...new Set(byPosition.flat())]
   const choice = chosenAmong(all, header.place, reading)
   return {
-    entries: placed.map(({ row, parts }) => entryOf(row, parts, choice)),
+    entries: placed.map(({ row, parts }, at) => ({
+      ...entryOf(row, [row], parts, choice),
+      details: detailsOf(parts, placed[at - 1]?.row, choice),
+    })),
     choice,
     unused: all.filter(column => !choice.has(column)),
   }
@@ -59,21 +72,31 @@ export function chosenAmong(all: Column[], place: string, { columns, note, used 
   for (const column of all) {
     const { meaning } = choice.get(column) ?? {}
     if (meaning && meaning !== 'number') used.add(`${meaning} = ${sayColumn(column)}`)
-    if (!meaning && column.values.length > 0) note('Columns that were not used (see --column)', sayColumn(column))
+    if (!meaning && column.values.length > 0) note(unusedColumns, sayColumn(column))
   }
   return choice
 }
 
 export function entryOf(
   { place, omitted, followsEmptyRow }: Omit<Row, 'cells'>,
+  rows: Row[],
   parts: Map<Column, Cell[]>,
   choice: Choice,
 ): Entry {
-  const entry: Entry = { place, omitted, followsEmptyRow }
-  for (const [column, { meaning }] of choice) (entry[meaning] ??= []).push(...(parts.get(column) ?? []))
+  const entry: Entry = { place, omitted, followsEmptyRow, rows }
+  for (const [column, { meaning }] of choice) {
+    // Test data may be HTML that is to be typed in.
+    const plain = (cell: Cell): Cell => (meaning !== 'data' && isHtml(cell.text) ? withoutMarkup(cell) : cell)
+    entry[meaning] = [...(entry[meaning] ?? []), ...(parts.get(column) ?? []).map(plain)]
+  }
   return entry
 }
 
-export function leaveOut({ place, cells }: Row, note: Note): void {
-  note('Rows that are no case or step were left out', `${place} ${quoted(textOf(cells))}`)
+/** A cell that is merged with the one above it says nothing about its row. */
+function detailsOf(parts: Map<Column, Cell[]>, above: Row | undefined, choice: Choice): Column[] {
+  return [...parts].flatMap(([column, cells]) => {
+    const { meaning = 'other' } = choice.get(column) ?? {}
+    const isOwn = cells.some(cell => !above?.cells.includes(cell))
+    return isOwn && (meaning === 'other' || meaning === 'preconditions') ? column : []
+  })
 }

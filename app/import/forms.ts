@@ -7,6 +7,8 @@ import { filled, type Cell, type Row } from './table.ts'
 export interface Labelled {
   label: string
   row: Row
+  /** if it is not `row` */
+  valueRow?: Row
   cells: Cell[]
 }
 
@@ -48,6 +50,7 @@ export function labelledAbove(labels: Row, values: Row, columns: Columns): Label
   return all.map(label => ({
     label: label.text,
     row: labels,
+    valueRow: values,
     cells: filled(values.cells.filter((_, index) => labels.cells[index] === label)),
   }))
 }
@@ -55,11 +58,23 @@ export function labelledAbove(labels: Row, values: Row, columns: Columns): Label
 /** The values of a repeated label are joined. */
 export function entryOfForm(form: Labelled[], place: string, reading: Reading): Entry {
   const parts = new Map<Column, Cell[]>()
+  const rows = new Map<Column, Row[]>()
   for (const same of Map.groupBy(form, ({ label }) => keyOf(label)).values()) {
     const label = same[0]?.label ?? ''
     const cells = same.flatMap(one => one.cells)
     const isUnknown = reading.columns.meaningsOf(label).length === 0
-    parts.set({ heading: label, values: isUnknown ? [label] : cells.map(({ text }) => text) }, cells)
+    const column = { heading: label, values: isUnknown ? [label] : cells.map(({ text }) => text) }
+    parts.set(column, cells)
+    rows.set(
+      column,
+      same.flatMap(({ row, valueRow = row }) => [row, valueRow]),
+    )
   }
-  return entryOf({ place }, parts, chosenAmong([...parts.keys()], place, reading))
+  const choice = chosenAmong([...parts.keys()], place, reading)
+  return entryOf(
+    { place },
+    [...choice.keys()].flatMap(column => rows.get(column) ?? []),
+    parts,
+    choice,
+  )
 }

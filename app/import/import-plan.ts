@@ -7,6 +7,7 @@ import { casesOf } from './cases.ts'
 import { columnOf, Columns, howToName, sayColumn, type NamedColumn } from './columns.ts'
 import { readTables } from './formats/index.ts'
 import { casesIn } from './layout.ts'
+import { Ledger, type RowCounts } from './ledger.ts'
 import { filled, NotImportable, quoted, type Note, type Table } from './table.ts'
 
 export interface ImportOptions {
@@ -19,6 +20,7 @@ export interface Imported {
   plan: TestPlan
   /** such as `steps = D "Action"` */
   columns: string[]
+  rows: RowCounts
   /** what was left out, changed or assumed */
   notes: { what: string; where: string[] }[]
 }
@@ -34,8 +36,9 @@ export async function importPlan(
     if (cause instanceof NotImportable) throw cause
     throw new NotImportable(`it is damaged, or cannot be read: ${oneLine(messageOf(cause))}`, { cause })
   })
-  const tables = chosenTables(all, table, note)
-  const reading = { columns: new Columns(column), note, used: new Set<string>() }
+  const ledger = new Ledger()
+  const tables = chosenTables(all, table, ledger)
+  const reading = { columns: new Columns(column), note, ledger, used: new Set<string>() }
   const { title = parse(path).name, cases: found } = casesIn(tables, reading)
   const [missing] = reading.columns.missing
   if (found.length === 0 && reading.used.size > 0 && column.length === 0)
@@ -44,16 +47,18 @@ export async function importPlan(
   if (missing) throw withHeadings(`no table of cases has the column ${quoted(missing.column)}`, tables)
   if (found.length > mostCases)
     throw new NotImportable(`it has ${found.length} cases, and a plan may have ${mostCases}. Split it, or use --table`)
-  const cases = casesOf(found, note)
+  const cases = casesOf(found, reading)
   if (cases.length === 0) throw new NotImportable('all its cases are hidden or struck out')
+  const rows = ledger.close(all, note)
   return {
     plan: { plan: oneLine(title), cases },
     columns: [...reading.used],
+    rows,
     notes: Array.from(notes, ([what, where]) => ({ what, where: [...where].filter(Boolean) })),
   }
 }
 
-function chosenTables(all: Table[], asked: string[], note: Note): Table[] {
+function chosenTables(all: Table[], asked: string[], ledger: Ledger): Table[] {
   if (all.length === 0) throw new NotImportable('it has no table. Put the cases into one')
   const isCalled = ({ name }: Table, typed: string): boolean => name.trim().toLowerCase() === typed.trim().toLowerCase()
   const unknown = asked.find(typed => !all.some(table => isCalled(table, typed)))
@@ -61,9 +66,13 @@ function chosenTables(all: Table[], asked: string[], note: Note): Table[] {
     throw new NotImportable(
       `it has no table ${quoted(unknown)}, only ${all.map(({ name }) => quoted(name)).join(', ')}`,
     )
-  if (asked.length > 0) return all.filter(table => asked.some(typed => isCalled(table, typed)))
-  for (const { isHidden, place } of all) if (isHidden) note('Hidden sheets were left out (see --table)', place)
-  return all.filter(({ isHidden }) => !isHidden)
+  const isChosen = (table: Table): boolean =>
+    asked.length > 0 ? asked.some(typed => isCalled(table, typed)) : !table.isHidden
+  ledger.explain(
+    asked.length > 0 ? 'Tables that --table does not name were left out' : 'Hidden sheets were left out (see --table)',
+    all.filter(table => !isChosen(table)),
+  )
+  return all.filter(isChosen)
 }
 
 /** The fullest of a table's first rows is probably its header. */

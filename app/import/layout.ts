@@ -1,10 +1,12 @@
 // Finds the cases in a document's tables: lists below a header, and forms, which may have a list of steps.
+import { captionsIn } from './captions.ts'
 import type { Choice } from './columns.ts'
-import { entriesBelow, leaveOut, type CaseEntries, type Entry, type Reading } from './entries.ts'
+import { entriesBelow, type CaseEntries, type Entry, type Reading } from './entries.ts'
+import { exportIn } from './exports/index.ts'
 import { entryOfForm, labelledAbove, labelledIn, type Labelled } from './forms.ts'
 import { fields, keyOf, looksLikeId, nameIn, ranks, type Meaning } from './headings.ts'
 import { casesInList } from './lists.ts'
-import { filled, NotImportable, quoted, textOf, type Cell, type Row, type Table } from './table.ts'
+import { filled, NotImportable, textOf, wordsOf, type Cell, type Row, type Table } from './table.ts'
 
 interface Found {
   /** from the title row, if only one table has cases */
@@ -41,18 +43,21 @@ function rejoined(parts: Table[], { columns, note }: Reading): Table[] {
 class Layout {
   readonly #reading: Reading
   readonly #cases: CaseEntries[] = []
-  /** the rows that are accounted for */
+  /** the rows that a list or a form has read */
   readonly #taken = new Set<Row>()
   #form: Labelled[] = []
   #steps: Entry[] = []
   #heading: string | undefined
+  /** the row that `#heading` is from */
+  #caption: Row | undefined
+  #captions = new Set<Row>()
 
   constructor(reading: Reading) {
     this.#reading = reading
   }
 
   read({ rows: all, heading, paragraphs, place }: Table): void {
-    const { columns, note } = this.#reading
+    const { columns } = this.#reading
     // In Word, the steps of a form may be in the next table.
     if (heading !== undefined || !paragraphs || this.#hasSteps) this.#endForm()
     this.#heading = heading ?? this.#heading
@@ -60,17 +65,47 @@ class Layout {
     const lines = (paragraphs ?? []).map(text => ({ place: `above ${place}`, cells: [{ text }] }))
     const firstLabel = lines.findIndex(line => labelledIn(line, columns).length > 0)
     if (firstLabel >= 0) for (const line of lines.slice(firstLabel)) this.#readFormRow(line)
-    for (const row of all.filter(({ omitted }) => omitted === 'deleted')) note('Deleted rows were left out', row.place)
     for (const [at, row] of all.entries()) row.followsEmptyRow = isEmpty(all[at - 1])
-    const rows = all.filter(({ cells }) => filled(cells).length > 0)
+    const written = all.filter(({ cells }) => filled(cells).length > 0)
+    // No tool exports its cases as a Word table.
+    const exported = paragraphs ? undefined : exportIn(written, this.#reading)
+    for (const row of exported?.rows ?? []) this.#taken.add(row)
+    this.#readRows(
+      written.filter(row => !this.#taken.has(row)),
+      place,
+    )
+    if (!exported) return
+    this.#endForm()
+    this.#cases.push(...exported.cases)
+  }
+
+  finish(tables: Table[]): Found {
+    this.#endForm()
+    const [only, other] = tables.filter(({ rows }) => rows.some(row => this.#taken.has(row)))
+    const top = other ? undefined : only?.rows.find(({ cells }) => textOf(cells) !== '')
+    const title = top && !this.#taken.has(top) && filled(top.cells).length === 1 ? top : undefined
+    if (title) this.#reading.ledger.claim('headings', [title])
+    return { title: title && textOf(title.cells), cases: this.#cases }
+  }
+
+  #readRows(rows: Row[], place: string): void {
+    const { columns } = this.#reading
     const headers = new Set(rows.filter(row => columns.isHeader(row)))
     const isForm = rows.some(row => labelledIn(row, columns).length === 1 && this.#startsWith(row, 'steps'))
     const named = headers.size > 0 || isForm ? undefined : columns.firstNamedRow(rows)
     if (named) headers.add(named)
     if (headers.size === 0 && this.#isTransposed(rows))
       throw new NotImportable(`${place} has one case in each column. Transpose it, so that each case has a row`)
+    this.#captions = captionsIn(rows, headers, columns)
     for (const [at, row] of rows.entries()) {
       if (this.#taken.has(row)) continue
+      // Before the steps, such a row is only a subheading.
+      if (this.#captions.has(row) && (this.#hasSteps || this.#form.length === 0)) {
+        this.#endForm()
+        this.#heading = textOf(row.cells).replaceAll('\n', ' ')
+        this.#caption = row
+        continue
+      }
       const [below, third] = rows.slice(at + 1, at + 3)
       // More rows of values would make it a list.
       const formGoesOn = third && (headers.has(third) || this.#startsWith(third, ...fields))
@@ -81,20 +116,6 @@ class Layout {
         this.#taken.add(below)
       } else this.#readFormRow(row)
     }
-  }
-
-  finish(tables: Table[]): Found {
-    const { note } = this.#reading
-    this.#endForm()
-    const [only, other] = tables.filter(({ rows }) => rows.some(row => this.#taken.has(row)))
-    const top = other ? undefined : only?.rows.find(({ cells }) => textOf(cells) !== '')
-    const title = top && !this.#taken.has(top) && filled(top.cells).length === 1 ? top : undefined
-    for (const { rows, place } of tables) {
-      const left = rows.filter(row => row !== title && !this.#taken.has(row) && filled(row.cells).length > 0)
-      if (rows.some(row => this.#taken.has(row))) for (const row of left) leaveOut(row, note)
-      else if (left[0]) note('Tables without known headings were left out', `${place} ${quoted(textOf(left[0].cells))}`)
-    }
-    return { title: title && textOf(title.cells), cases: this.#cases }
   }
 
   get #hasSteps(): boolean {
@@ -111,9 +132,9 @@ class Layout {
 
   /** Takes those of the following rows that belong to it. */
   #readList(header: Row, following: Row[], headers: Set<Row>): void {
-    const { columns, note } = this.#reading
-    const words = ({ cells }: Row): string => cells.map(({ text }) => text.toLowerCase()).join()
-    const repeats = (row: Row): boolean => words(row) === words(header)
+    const { columns, note, ledger } = this.#reading
+    const words = wordsOf(header)
+    const repeats = (row: Row): boolean => wordsOf(row) === words
     const upTo = (isEnd: (row: Row) => boolean): Row[] => {
       const end = following.findIndex(isEnd)
       return end < 0 ? following : following.slice(0, end)
@@ -122,26 +143,28 @@ class Layout {
     const [next] = following
     if (next && headers.has(next) && !repeats(next)) {
       // The second row of a header names the parts of the first.
-      leaveOut(header, note)
       next.cells = next.cells.map((cell, index) => (cell.text ? cell : (header.cells[index] ?? cell)))
       return
     }
+    const echo = next && columns.echoes(next, header) ? wordsOf(next) : undefined
+    const isHeading = (row: Row): boolean => repeats(row) || wordsOf(row) === echo
     const isLabelled = (row: Row): boolean =>
       filled(row.cells)[0] !== filled(header.cells)[0] &&
       this.#startsWith(row, 'id', 'title', 'preconditions', 'expected', 'other')
-    const steps = upTo(row => !repeats(row) && (headers.has(row) || isLabelled(row)))
+    const steps = upTo(row => !isHeading(row) && (headers.has(row) || isLabelled(row) || this.#captions.has(row)))
     const entriesOf = (rows: Row[], reading: Reading): ReturnType<typeof entriesBelow> =>
       entriesBelow(
         header,
-        rows.filter(row => !repeats(row)),
+        rows.filter(row => !isHeading(row)),
         reading,
       )
-    const trial = entriesOf(steps, { columns, note: () => undefined, used: new Set() })
+    const trial = entriesOf(steps, { columns, ledger, note: () => undefined, used: new Set() })
     const isOneCase = this.#isOneCase(trial.choice, header)
     const rows = isOneCase ? steps : upTo(row => headers.has(row) && !repeats(row))
     const { entries, choice, unused } = entriesOf(rows, this.#reading)
     columns.requireSteps(choice, unused, header.place)
     for (const row of rows) this.#taken.add(row)
+    ledger.claim('headings', [header, ...rows.filter(isHeading)])
     if (isOneCase)
       this.#steps.push(...entries.map(({ id = [], number = [], ...step }) => ({ ...step, number: [...id, ...number] })))
     else {
@@ -162,13 +185,12 @@ class Layout {
   }
 
   #readFormRow(row: Row, found: Labelled[] = labelledIn(row, this.#reading.columns)): void {
-    if (row.omitted) {
-      this.#taken.add(row)
-      return this.#reading.note('Hidden rows were left out', row.place)
-    }
+    if (row.omitted) return void this.#taken.add(row)
     const repeatsName = ({ label }: Labelled): boolean =>
       this.#means(label, 'id', 'title') && this.#form.some(other => keyOf(other.label) === keyOf(label))
-    if (found.some(repeatsName)) this.#endForm()
+    const startsOver = ({ label }: Labelled): boolean =>
+      this.#hasSteps && this.#means(label, 'preconditions') && keyOf(label) === keyOf(this.#form[0]?.label ?? '')
+    if (found.some(one => repeatsName(one) || startsOver(one))) this.#endForm()
     this.#form.push(...found)
     const last = this.#form.at(-1)
     const [first, ...rest] = filled(row.cells)
@@ -185,12 +207,14 @@ class Layout {
     const start = this.#form[0]?.row ?? this.#steps[0]
     if (start && this.#hasSteps) {
       const entry = entryOfForm(this.#form, start.place, this.#reading)
+      if (this.#caption) entry.rows.push(this.#caption)
       this.#cases.push([withHeading(entry, this.#heading), ...this.#steps])
-      for (const { row } of this.#form) this.#taken.add(row)
+      for (const row of [...entry.rows, ...this.#form.map(one => one.row)]) this.#taken.add(row)
     }
     this.#form = []
     this.#steps = []
     this.#heading = undefined
+    this.#caption = undefined
   }
 
   #startsWith({ cells }: Row, ...meanings: Meaning[]): boolean {

@@ -1,7 +1,7 @@
 // Turns the rows of a case into steps for a person, and keeps each expected result with the step that it is about.
 import type { Step } from '../catalogue/test-plan/schema.ts'
 import type { Entry } from './entries.ts'
-import { itemsIn } from './numbered.ts'
+import { itemsIn, type Item } from './numbered.ts'
 import { textOf } from './table.ts'
 
 /** No other key is ever made from a document's text. */
@@ -45,7 +45,9 @@ function stepsIn(block: Entry[], head: Entry[]): ManualStep[] {
   const data = textIn([...head, ...block], 'data')
   const expected = textIn(block, 'expected')
   const withData = (text: string, index = 0): string => (data && index === 0 ? `${text}\n(${data})`.trim() : text)
-  const actions = texts.flatMap(itemsIn).map((item, index) => ({ ...item, text: withData(item.text, index) }))
+  const actions = texts
+    .flatMap(block[0]?.isWhole ? oneItemIn : itemsIn)
+    .map((item, index) => ({ ...item, text: withData(item.text, index) }))
   const results = itemsIn(expected)
   const [first, second] = actions
   if (!first) return expected || data ? [{ manual: withData(expected) }] : []
@@ -56,6 +58,11 @@ function stepsIn(block: Entry[], head: Entry[]): ManualStep[] {
   if (match && !isOwnList)
     return actions.map(({ number, text }) => stepFor(text, results.find(one => one.number === number)?.text))
   return [...actions.map(({ text }) => ({ task: text })), ...(expected ? [{ manual: expected }] : [])]
+}
+
+function oneItemIn(text: string): Item[] {
+  const items = itemsIn(text)
+  return items.length > 1 ? [{ text }] : items
 }
 
 function stepFor(action: string, expected: string | undefined): ManualStep {

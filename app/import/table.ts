@@ -43,8 +43,15 @@ export class NotImportable extends Error {
 }
 
 export const mostRows = 10_000
-export const mostColumns = 100
-export const tooManyCells = `has more than ${mostRows} rows or ${mostColumns} columns. Copy the cases to a new file`
+/** Jira exports a column for each field of each project. */
+export const mostColumns = 1000
+export const mostCells = 1_000_000
+export const tooManyCells =
+  `has more than ${mostRows} rows, ${mostColumns} columns or ${mostCells} cells. ` + 'Copy the cases to a new file'
+
+export function isTooLarge(rows: number, columns: number): boolean {
+  return rows > mostRows || columns > mostColumns || rows * columns > mostCells
+}
 
 /** Without control characters, blank lines and the spaces around lines. */
 export function tidied(text: string): string {
@@ -69,6 +76,11 @@ export function filled(cells: Cell[]): Cell[] {
 
 export function textOf(cells: Cell[] = []): string {
   return [...new Set(cells)].flatMap(({ text }) => text || []).join('\n')
+}
+
+/** The same for a header and its repetitions. */
+export function wordsOf({ cells }: Row): string {
+  return cells.map(({ text }) => text.toLowerCase()).join()
 }
 
 /** `A` for 0, `AA` for 26. */

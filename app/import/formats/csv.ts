@@ -2,7 +2,7 @@
 import { CsvError, parse } from 'csv-parse/sync'
 import { decoded } from '../../../harness/text/saved-text.ts'
 import { isHeading, looksLikeId } from '../headings.ts'
-import { mostColumns, mostRows, NotImportable, quoted, tidied, tooManyCells, type Note, type Table } from '../table.ts'
+import { isTooLarge, mostRows, NotImportable, quoted, tidied, tooManyCells, type Note, type Table } from '../table.ts'
 
 const delimiters = [',', ';', '\t', '|']
 /** How far to look for the end of a row with line breaks outside quotes. */
@@ -10,17 +10,17 @@ const mostLinesOfRow = 30
 const lenient = { relax_column_count: true, relax_quotes: true, record_delimiter: '\n' }
 
 export function readCsv(bytes: Uint8Array, encoding: string | undefined, note: Note): Table {
-  const saved = textIn(bytes, encoding, note).replace(/\r+\n?/g, '\n')
+  const saved = withLineFeeds(textIn(bytes, encoding, note))
   const [hint = '', stated] = /^"?sep=(.)"?\n/i.exec(saved) ?? []
   const text = withoutEmptyEnd(saved.slice(hint.length))
   const records = recordsIn(text, stated ?? delimiterOf(text))
-  if (records.length > mostRows || records.some(record => record.findLastIndex(Boolean) >= mostColumns))
-    throw new NotImportable(`it ${tooManyCells}`)
+  const lastFilled = Math.max(0, ...records.map(record => record.findLastIndex(Boolean)))
+  if (isTooLarge(records.length, lastFilled + 1)) throw new NotImportable(`it ${tooManyCells}`)
   requireWholeCells(records)
   const rows = records.map((record, index) => ({
     place: `row ${index + 1}`,
     // `="5.10"` is how exports keep Excel from reading a number.
-    cells: record.slice(0, mostColumns).map(value => ({ text: tidied(value).replace(/^="([^"]*)"$/, '$1') })),
+    cells: record.slice(0, lastFilled + 1).map(value => ({ text: tidied(value).replace(/^="([^"]*)"$/, '$1') })),
   }))
   return { place: 'the table', name: '1', rows }
 }
@@ -37,6 +37,12 @@ function textIn(bytes: Uint8Array, encoding: string | undefined, note: Note): st
   const sample = /\w{0,20}\P{ASCII}.{0,20}/u.exec(guess)?.[0] ?? ''
   note(`The file was read as ${name}. If ${quoted(sample)} looks wrong, use --encoding`)
   return guess
+}
+
+/** If the first row ends with a line feed, a carriage return by itself ends no row. Scripts leave it unquoted. */
+function withLineFeeds(text: string): string {
+  const endsWithFeed = /^(?:[^"\r\n]|"[^"]*")*\r*\n/.test(text.slice(0, 65_536))
+  return text.replace(endsWithFeed ? /(?<!\r)\r+\n/g : /\r+\n?/g, '\n')
 }
 
 /** Excel also saves the empty rows that are formatted. */

@@ -4,8 +4,9 @@ import { parseCellRef, readXlsx } from 'hucre/xlsx'
 import { format } from 'numfmt'
 import {
   asSuperscript,
+  isTooLarge,
   letterOf,
-  mostColumns,
+  mostCells,
   mostRows,
   NotImportable,
   quoted,
@@ -22,17 +23,25 @@ const localFormats: Record<string, string> = {
 }
 
 export async function readExcel(bytes: Uint8Array, parts: Map<string, string>, note: Note): Promise<Table[]> {
-  if (parts.values().some(hasDistantValue)) throw new NotImportable(`a sheet ${tooManyCells}`)
+  const { rows, columns } = extentOf(parts)
+  if (isTooLarge(rows, columns)) throw new NotImportable(`a sheet ${tooManyCells}`)
   // Empty cells are often formatted down to the last row of a sheet.
-  const { sheets } = await readXlsx(bytes, { readStyles: true, range: `A1:${letterOf(mostColumns - 1)}${mostRows}` })
+  const width = Math.max(columns, mostCells / mostRows)
+  const range = `A1:${letterOf(width - 1)}${Math.floor(mostCells / width)}`
+  const { sheets } = await readXlsx(bytes, { readStyles: true, range })
   return sheets.map(sheet => tableOf(sheet, note))
 }
 
-function hasDistantValue(xml: string): boolean {
-  return xml.matchAll(/<(?:\w+:)?c [^<>]*?\br="(\w+)"[^<>]*>\s*<(?:\w+:)?(?:v|f|is)\b/g).some(([, reference = '']) => {
-    const { row, col } = parseCellRef(reference)
-    return row >= mostRows || col >= mostColumns
-  })
+/** How far the values of all sheets reach. */
+function extentOf(parts: Map<string, string>): { rows: number; columns: number } {
+  const extent = { rows: 0, columns: 0 }
+  for (const xml of parts.values())
+    for (const [, reference = ''] of xml.matchAll(/<(?:\w+:)?c [^<>]*?\br="(\w+)"[^<>]*>\s*<(?:\w+:)?(?:v|f|is)\b/g)) {
+      const { row, col } = parseCellRef(reference)
+      extent.rows = Math.max(extent.rows, row + 1)
+      extent.columns = Math.max(extent.columns, col + 1)
+    }
+  return extent
 }
 
 function tableOf(sheet: Sheet, note: Note): Table {

@@ -1,7 +1,7 @@
 // Reads the tables of a .docx file as Word displays them once all tracked changes are accepted.
 import { DomUtils } from 'htmlparser2'
 import { isHeading, nameIn } from '../headings.ts'
-import { asSuperscript, mostColumns, mostRows, NotImportable, textOf, tidied, tooManyCells } from '../table.ts'
+import { asSuperscript, isTooLarge, mostRows, NotImportable, textOf, tidied, tooManyCells } from '../table.ts'
 import type { Cell, Note, Row, Table } from '../table.ts'
 import { Numbering } from './word-numbering.ts'
 import { at, byAttribute, childrenOf, isOn, nameOf, rootOf, valueAt, within, type Element } from './word-xml.ts'
@@ -76,7 +76,7 @@ class Reader {
     for (const row of within(table, 'tr')) {
       const cells: Cell[] = []
       const add = (cell: Cell, span: string): void => {
-        if (cells.length + Number(span) > mostColumns || rows.length >= mostRows)
+        if (isTooLarge(rows.length + 1, cells.length + Number(span)))
           throw new NotImportable(`${place} ${tooManyCells}`)
         cells.push(...Array.from({ length: Number(span) }, () => cell))
       }

@@ -20,6 +20,7 @@ async function run(content: string | Buffer, ...options: string[]) {
 test('the example becomes ten cases that can be run', async () => {
   const { out, stdout } = await run(readFileSync(example))
   expect(stdout).toContain('10 cases with 16 manual steps')
+  expect(stdout).toContain('Rows: 14 in cases, 2 headings, 0 left out')
   const scenarios = await loadTestPlan(out, lab)
   expect(scenarios.map(({ id }) => id)).toEqual(Array.from({ length: 10 }, (_, index) => `case/5.${index + 1}`))
   expect(scenarios[0]?.testPlan?.event.title).toBe('SSM On-Prem HA acceptance test')

@@ -23,3 +23,7 @@ export async function imported(
 export function zipped(parts: Record<string, string>): Buffer {
   return Buffer.from(zipSync(Object.fromEntries(Object.entries(parts).map(([name, text]) => [name, strToU8(text)]))))
 }
+
+export function csvOf(rows: string[][]): string {
+  return rows.map(cells => cells.map(text => `"${text.replaceAll('"', '""')}"`).join()).join('\r\n')
+}

@@ -82,13 +82,16 @@ test('what is hidden or struck out is named, and no other case gets its steps', 
   expect(await imported(file)).toEqual({
     cases: ['1 | A | Stop => Up in 60 s', '3 | C | Plug => Up'],
     notes: [
-      'Hidden sheets were left out (see --table): sheet "Old"',
       'Struck-out or hidden text was left out: sheet "HA" row 2 "30"',
-      'Struck-out cases were left out: sheet "HA" row 3 "2 B"',
-      'Hidden rows were left out: sheet "HA" row 5 "3 C"',
+      'Struck-out cases were left out: sheet "HA" row 3 "2 B Wipe Gone": sheet "HA" row 4 "Restore Back"',
+      'Hidden rows were left out: sheet "HA" row 5 "3 C Pull Down"',
+      'Hidden sheets were left out (see --table): sheet "Old" "ID Title Steps Expected"',
     ],
   })
-  expect((await imported(file, { table: ['old'] })).cases).toEqual(['9 | Z | Look => Fine'])
+  expect(await imported(file, { table: ['old'] })).toEqual({
+    cases: ['9 | Z | Look => Fine'],
+    notes: ['Tables that --table does not name were left out: sheet "HA" "ID Title Steps Expected"'],
+  })
 })
 
 test.for<[Partial<Cell>, string]>([

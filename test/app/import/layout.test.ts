@@ -62,11 +62,11 @@ test('rows become cases, and all that is left out or changed is named', async ()
     ],
     notes: [
       'Columns that were not used (see --column): G "Owner"',
-      'Rows that are no case or step were left out: row 4 "5 Failover": row 2 "Customer ACME"',
       'Ids got back the 0 that a spreadsheet drops from a number: row 9 is 5.10, not 5.1',
       'Repeated ids got a suffix: row 11 is 5.9~2',
       'Cases without an id got one: row 12 is no-id-4',
       'Cases without an expected result ask for pass or fail at their last step: no-id-4',
+      'Rows that are no case or step were left out: row 2 "Customer ACME": row 4 "5 Failover"',
     ],
   })
 })
@@ -87,7 +87,10 @@ test('each form is a case, with or without a list of steps', async () => {
   ]
   expect(await imported(forms.join('\n'))).toEqual({
     cases: ['A-1 | Loss | given Healthy | Stop => Down | Start => Up', 'A-2 | Cut | Pull\nPlug => Up'],
-    notes: ['Columns that were not used (see --column): "Result"'],
+    notes: [
+      'Columns that were not used (see --column): "Result"',
+      'Rows that are no case or step were left out: row 6 "Result Pass / Fail"',
+    ],
   })
 })
 
@@ -106,19 +109,89 @@ test('a footer that may be a step is named, and empty rows at the end do not cou
   expect(notes).toEqual(['Rows below an empty row were added to the case above it: row 4'])
 })
 
+test('a table that is both long and wide is refused', async () => {
+  await expect(imported(`${header}${'1,T,a,b\n'.repeat(2000)}${','.repeat(600)}x`)).rejects.toThrow('1000000 cells')
+})
+
 test('rows may omit their last cells', async () => {
   const { cases } = await imported('ID,Title,Steps,Expected,Notes\n1,A,Stop\n2,B,Start')
   expect(cases).toEqual(['1 | A | Stop?', '2 | B | Start?'])
 })
 
 test('a warning among the step numbers is named', async () => {
-  const { notes } = await imported('ID,Title,Step,Action,Expected\n1,A,1,Stop,Down\n,,Back up first\n,,2,Wipe,Gone')
+  const { notes } = await imported(
+    'ID,Title,Step,Action,Expected\n1,A,1,Stop,Down\n,,Back up first,Wipe,Gone\n,,2,Look',
+  )
   expect(notes).toEqual(['Text in place of a step number was left out: row 3 "Back up first"'])
 })
 
 test('a step that reads like a heading is still a step', async () => {
   const { cases } = await imported(`${header}1,Setup,Test,Expected\n,,"Action\nStop","Expected\nDown"`)
   expect(cases).toEqual(['1 | Setup | Test => Expected | Action\nStop => Expected\nDown'])
+})
+
+test.for<[string, string[], string[]]>([
+  [
+    'a second header with some unknown words is no case',
+    ['标题,用例编号,测试步骤,预期结果', 'Case_Name,Case_Number,Case_Todo,Case_Outcome', '断电,HA_1,关闭,接管'],
+    ['HA_1 | 断电 | 关闭 => 接管'],
+  ],
+  [
+    'a row without steps is a case if it has the details of one, and otherwise a section',
+    ['Title,Steps,Expected,Priority,Notes', 'Power', 'Loss,Stop,Down,1', 'Same licence,,,2', 'Network,,,,later'],
+    ['no-id-1 | Loss | Stop => Down', 'no-id-2 | Same licence | Same licence?'],
+  ],
+  [
+    'a caption starts a form',
+    [
+      'Scenario 1',
+      'Preconditions,Both run',
+      'Steps,Stop',
+      'Expected,Down',
+      'Scenario 2,Cut',
+      'Steps,Pull',
+      'Expected,Alarm',
+    ],
+    ['no-id-1 | Scenario 1 | given Both run | Stop => Down', 'no-id-2 | Scenario 2 Cut | Pull => Alarm'],
+  ],
+  [
+    'a caption needs no number, and a subheading is none',
+    ['Acceptance', 'Loss', 'Preconditions,Up', 'Execution', 'Steps,Stop', ',Wait', 'Cut', 'Steps,Pull'],
+    ['no-id-1 | Loss | given Up | Stop\nWait?', 'no-id-2 | Cut | Pull?'],
+  ],
+  [
+    'a caption with an id starts a list of steps',
+    ['TC-7 Loss', 'Action,Expected', 'Stop,Down', 'Start,Up', 'TC-3 Cut', 'Action,Expected', 'Pull,Alarm'],
+    ['TC-7 | Loss | Stop => Down | Start => Up', 'TC-3 | Cut | Pull => Alarm'],
+  ],
+  [
+    'a form without a name ends where it starts over',
+    ['Preconditions,Up', 'Steps,Stop', 'Preconditions,Down', 'Steps,Start'],
+    ['no-id-1 | Stop | given Up | Stop?', 'no-id-2 | Start | given Down | Start?'],
+  ],
+  [
+    'an id that Haywire makes is none that the document has further down',
+    [header, ',A,a,x', '1,B,b,x', '1,C,c,x', 'NO-ID-1,D,d,x', '1~2,E,e,x'],
+    ['no-id-1~2 | A | a => x', '1 | B | b => x', '1~3 | C | c => x', 'NO-ID-1 | D | d => x', '1~2 | E | e => x'],
+  ],
+  ['a carriage return by itself ends no row', [`${header}1,Loss\r,Stop,Down`], ['1 | Loss | Stop => Down']],
+  [
+    'only a cell that is all HTML loses its tags, and test data keeps them',
+    ['ID,Steps,Test data,Expected', '1,<p>Type <b>it</b></p>,<p>x</p>,It shows <b>x</b> and *y*'],
+    ['1 | Type it | Type it\n(<p>x</p>) => It shows <b>x</b> and *y*'],
+  ],
+])('%s', async ([, rows, cases]) => {
+  expect((await imported(rows.join('\n'))).cases).toEqual(cases)
+})
+
+test.for<[string, string]>([
+  [`${header}Nummer,Titel,Schritte,Soll\n1,A,a,x`, 'The first case may be a second row of headings: row 2'],
+  [
+    'ID,Steps,Expected,Priority\n1,a,x,High\n,b,x\n,c,x,Low',
+    'Rows without a name were added to the case above, but may be cases: row 4',
+  ],
+])('a doubt about %j is named', async ([text, note]) => {
+  expect((await imported(text)).notes).toContain(note)
 })
 
 test.for<[string, string]>([
