@@ -36,5 +36,8 @@ export function runInLab(
   const run = [...haywire, 'run', ...scenarios, '--json'].join(' ')
   const own = `${run} --target "$LAB/target.yaml" --yes "$(sed -n 's/^name: //p' "$LAB/target.yaml")"`
   const stage = stageOf(system, broken) + (seed && `, seed ${seed}`)
-  return shown(stage, { stdout: 'pipe', group: true })`env REWORDED=${seed} ${folder}/lab run ${start} sh -c ${own}`
+  return shown(stage, {
+    stdout: 'pipe',
+    group: true,
+  })`env REWORDED=${String(seed)} ${folder}/lab run ${start} sh -c ${own}`
 }
