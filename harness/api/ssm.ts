@@ -1,5 +1,6 @@
 // The entry point `haywire/ssm`: what scenarios for Cisco SSM On-Prem are written with.
 export { hasFirewall, hasRoot } from '../faults/network/partition/ports.ts'
+export { ifChecked } from '../unreadable.ts'
 export type { Partially } from '../scenario/steps/matching.ts'
 export {
   bothLost,
@@ -30,6 +31,7 @@ export { partitionsOfTheActive } from '../compat/scenarios/ssm-partitions-of-the
 export {
   deploy,
   deployedFromTo,
+  expectRefusal,
   generateKeys,
   reinstallSecond,
   provision,

@@ -6,6 +6,7 @@ import {
   cardTaken,
   deploy,
   deployedFromTo,
+  expectRefusal,
   generateKeys,
   haStop,
   hostLate,
@@ -73,47 +74,42 @@ export default scenario(
     t.stage('observe')
     await ssm.tearDown(second, [])
     await ssm.tearDown(first, [])
-    await ssm.expectSaid(
-      second,
-      'ha_provision_standby',
-      await ssm.enter(second, provision('no key')),
-      /^(?:.*: )?Error: this server has been part of an HA cluster and cannot be used in one again/m,
-      ['SSM-52'],
-    )
+    await expectRefusal(ssm, second, {
+      ...provision('no key'),
+      called: 'ha_provision_standby',
+      why: 'this server has been part of an HA cluster and cannot be used in one again',
+      rows: ['SSM-52'],
+    })
     await ssm.expectStatus(second, notEnabled, { rows: ['SSM-52'] })
 
     await reinstallSecond(ssm)
     await ssm.expectAccount(account, 'not listed', { on: second, within: ssm.timeouts.page })
 
-    await ssm.expectSaid(
-      first,
-      'ha_deploy before ha_generatekeys',
-      await ssm.enter(first, { command: 'ha_deploy' }),
-      /^Error: there are no keys; run ha_generatekeys first/m,
-      ['SSM-01'],
-    )
+    await expectRefusal(ssm, first, {
+      command: 'ha_deploy',
+      called: 'ha_deploy before ha_generatekeys',
+      why: 'there are no keys; run ha_generatekeys first',
+      rows: ['SSM-01'],
+    })
     const key = await generateKeys(ssm, ['SSM-01'])
-    await ssm.expectSaid(
-      first,
-      'ha_deploy before ha_provision_standby',
-      await ssm.enter(first, { command: 'ha_deploy' }),
-      /^Error: secondary-node does not accept the keys of this server; run ha_provision_standby there first/m,
-      ['SSM-01'],
-    )
-    await ssm.expectSaid(
-      second,
-      'ha_deploy on the wrong server',
-      await ssm.enter(second, { command: 'ha_deploy' }),
-      /^Error: this is secondary-node; it is done on primary-node/m,
-      ['SSM-01'],
-    )
-    await ssm.expectSaid(
-      second,
-      'ha_provision_standby without a key',
-      await ssm.enter(second, provision('no key')),
-      /^(?:.*: )?Error: that is no public key; nothing was changed/m,
-      ['SSM-01'],
-    )
+    await expectRefusal(ssm, first, {
+      command: 'ha_deploy',
+      called: 'ha_deploy before ha_provision_standby',
+      why: 'secondary-node does not accept the keys of this server; run ha_provision_standby there first',
+      rows: ['SSM-01'],
+    })
+    await expectRefusal(ssm, second, {
+      command: 'ha_deploy',
+      called: 'ha_deploy on the wrong server',
+      why: 'this is secondary-node; it is done on primary-node',
+      rows: ['SSM-01'],
+    })
+    await expectRefusal(ssm, second, {
+      ...provision('no key'),
+      called: 'ha_provision_standby without a key',
+      why: 'that is no public key; nothing was changed',
+      rows: ['SSM-01'],
+    })
     // The refused commands changed nothing.
     await ssm.expectAccount(account, 'Active', { on: first, rows: ['SSM-01'] })
     for (const node of [first, second]) await ssm.expectStatus(node, notEnabled, { rows: ['SSM-01'] })

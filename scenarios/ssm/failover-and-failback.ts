@@ -5,6 +5,7 @@ import {
   degradedPage,
   documentedInformation as systemInformation,
   haStop,
+  ifChecked,
   masterAlone,
   masterCaughtUp,
   normalPage,
@@ -30,9 +31,8 @@ const tiles = [
   'Network',
   'Users',
 ]
-const stopTranscript = /Stopping Cluster \(pacemaker\)\.\.\.\s+Stopping Cluster \(corosync\)\.\.\.\s*$/
-/** Newer releases print a single line, which does not show the order. */
-const startTranscript = /Starting Cluster(?: \(corosync\)\.\.\.\s+Starting Cluster \(pacemaker\))?\.\.\.\s*$/
+const stopping = ['Stopping Cluster (pacemaker)', 'Stopping Cluster (corosync)']
+const starting = ['Starting Cluster (corosync)', 'Starting Cluster (pacemaker)']
 
 export default scenario(
   {
@@ -93,7 +93,7 @@ export default scenario(
 
     t.stage('fault')
     const failover = await cluster.inject(haStop(first))
-    await ssm.expectSaid(first, 'ha_cluster_stop', failover.said, stopTranscript, ['SSM-11'])
+    await ssm.expectDocumented(first, 'ha_cluster_stop', failover.said, { says: stopping, rows: ['SSM-11'] })
     const early = await ssm.statusNow(second)
     await observeHandover(ssm, first, second, {
       vip: ['SSM-12'],
@@ -101,7 +101,7 @@ export default scenario(
       stopped: ['SSM-15'],
       master: [],
     })
-    const { replication } = (await ssm.expectStatus(second, withLocation(masterAlone(first), replayLocation))) ?? {}
+    const promoted = await ssm.expectStatus(second, withLocation(masterAlone(first), replayLocation))
     await ssm.expectMasterDespite(second, early)
 
     // The first server must pick up this deletion when it rejoins.
@@ -109,11 +109,10 @@ export default scenario(
 
     t.stage('heal')
     await failover.heal()
-    const tellsOrder = failover.saidAtHeal.includes('(pacemaker)')
-    await ssm.expectSaid(first, 'ha_cluster_start', failover.saidAtHeal, startTranscript, tellsOrder ? ['SSM-20'] : [])
+    await expectStarted(ssm, first, failover.saidAtHeal, ['SSM-20'])
     t.stage('settle')
     await ssm.expectStatus(first, slaveOf(second), { within: ssm.timeouts.rejoin, rows: ['SSM-21'] })
-    await ssm.expectStatus(second, withLocation(masterCaughtUp(first), replication?.replayLocation ?? replayLocation), {
+    await ssm.expectStatus(second, withLocation(masterCaughtUp(first), locationIn(promoted)), {
       within: ssm.timeouts.rejoin,
       rows: ['SSM-22'],
     })
@@ -147,7 +146,7 @@ export default scenario(
 
     t.stage('fault')
     const fallback = await cluster.inject(haStop(second))
-    await ssm.expectSaid(second, 'ha_cluster_stop', fallback.said, stopTranscript, ['SSM-26'])
+    await ssm.expectDocumented(second, 'ha_cluster_stop', fallback.said, { says: stopping, rows: ['SSM-26'] })
     await observeHandover(ssm, second, first, {
       vip: ['SSM-26', 'SSM-29'],
       page: ['SSM-27'],
@@ -165,7 +164,7 @@ export default scenario(
 
     t.stage('heal')
     await fallback.heal()
-    await ssm.expectSaid(second, 'ha_cluster_start', fallback.saidAtHeal, startTranscript, [])
+    await expectStarted(ssm, second, fallback.saidAtHeal, [])
     t.stage('settle')
     await ssm.expectStatus(first, withLocation(masterCaughtUp(second), replayLocation), {
       within: ssm.timeouts.rejoin,
@@ -193,6 +192,16 @@ async function observeHandover(
     { within: ssm.timeouts.handover, rows: rows.master },
   )
   await ssm.expectLogIn({ within: ssm.timeouts.page, rows: rows.vip })
+}
+
+/** Newer releases print a single line, which does not show the order. */
+function expectStarted(ssm: Ssm, node: ClusterNode, said: string, rows: string[]): Promise<void> {
+  const documented = /pacemaker/i.test(said) ? { says: starting, rows } : { says: ['Starting Cluster'] }
+  return ssm.expectDocumented(node, 'ha_cluster_start', said, documented)
+}
+
+function locationIn(status: HaStatus | undefined): string | RegExp {
+  return ifChecked(() => status?.replication?.replayLocation) ?? replayLocation
 }
 
 /** A promoted standby keeps showing the last location it replayed for as long as it is master (SSM-22). */

@@ -112,14 +112,17 @@ export class Seen {
 
   /** The text below `head`. With `beside`, only its column, which ends halfway between the two. */
   below(head: Phrase, beside?: Phrase): string {
+    return joined(this.phrasesBelow(head, beside).map(({ text }) => text))
+  }
+
+  /** The phrases of that text. */
+  phrasesBelow(head: Phrase, beside?: Phrase): Phrase[] {
     const middle = ({ box }: Phrase): number => box.x + box.width / 2
     const edge = beside && (middle(head) + middle(beside)) / 2
     const inColumn = (phrase: Phrase): boolean =>
       edge === undefined || !beside || middle(phrase) < edge === middle(head) < middle(beside)
-    return joined(
-      this.phrases
-        .filter(phrase => phrase.box.y >= head.box.y + head.box.height / 2 && phrase !== head && inColumn(phrase))
-        .map(({ text }) => text),
+    return this.phrases.filter(
+      phrase => phrase.box.y >= head.box.y + head.box.height / 2 && phrase !== head && inColumn(phrase),
     )
   }
 

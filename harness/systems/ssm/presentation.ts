@@ -5,6 +5,7 @@ import { presentEndpoint, type Lane, type Presentation } from '../../presentatio
 import { called } from './endpoints.ts'
 import type { HaStatus } from './parse/ha-status.ts'
 import { accounts, registrations } from './workload/writes.ts'
+import { isUnread, unreadable } from './facts/values.ts'
 
 export const presentation: Presentation = {
   product: 'SSM On-Prem',
@@ -67,9 +68,12 @@ function console({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by console', fallback: true } as const
   if (error !== undefined)
     return { ...lane, style: 'down', text: message('state.no-console', 'no console'), more: error }
-  const { role, peer } = (value as HaStatus).replication ?? {}
+  const { replication } = value as HaStatus
+  const { role, peer } = replication ?? {}
+  if (isUnread(replication) || isUnread(role)) return { ...lane, style: 'warning', text: unreadable }
   if (role === 'master') return { ...lane, style: 'active', text: 'primary' }
-  if (role === 'slave') return { ...lane, style: 'standby', text: 'standby', upstream: peer?.address }
+  if (role === 'slave')
+    return { ...lane, style: 'standby', text: 'standby', upstream: isUnread(peer?.address) ? undefined : peer?.address }
   if (role === 'down') return { ...lane, style: 'down', text: message('state.no-database', 'database not ready') }
   return { ...lane, style: 'warning', text: 'HA is not enabled' }
 }

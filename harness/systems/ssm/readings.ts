@@ -1,7 +1,7 @@
 // The table of all that Haywire reads from an SSM On-Prem cluster: the consoles, and the pages and the API at the VIP.
 import type { KeptBrowser } from '../../access/browser/browser.ts'
 import type { MayDiffer } from '../../history/history.ts'
-import type { Reader, Reading } from '../contract/reading.ts'
+import type { Reader, Reading, ReadingResult } from '../contract/reading.ts'
 import { dateHeader, readDateHeader } from '../shared/service-clock.ts'
 import { SsmConsole } from './access/console.ts'
 import { endpointsOf } from './endpoints.ts'
@@ -11,6 +11,10 @@ import type { Kind } from './readings/kind.ts'
 import { haReadings } from './readings/high-availability.ts'
 import { workspaceReadings } from './readings/workspace.ts'
 import { licenceReadings, licensingPrerequisites } from './readings/licences.ts'
+import { unreadableIn, type Unreadable } from '../../unreadable.ts'
+import { haStatusFacts } from './facts/ha-status.ts'
+import { ifReadable, told } from './facts/values.ts'
+import type { HaStatus } from './parse/ha-status.ts'
 
 const atVip: Record<string, Kind> = {
   ...haReadings,
@@ -33,18 +37,26 @@ export function readings(target: SsmTarget): Reading<SsmTarget>[] {
       ...console,
       node,
       async read({ access, signal }: Reader<SsmTarget>) {
-        const { cluster, pcsd, daemons, replication } = (await new SsmConsole(access).haStatus(node, signal)).status
-        return {
-          told: replication?.role ?? cluster,
-          facts: { cluster, ...pcsd, ...daemons },
-          working: Object.keys(pcsd).filter(server => pcsd[server] === 'Online'),
-        }
+        return statusResult((await new SsmConsole(access).haStatus(node, signal)).status)
       },
     })),
     ...Object.entries(atVip).flatMap(([name, { where = () => true, read, ...kind }]) =>
       where(target) ? { name, ...kind, read: (reader: Reader<SsmTarget>) => read(guiIn(reader, kind), reader) } : [],
     ),
   ]
+}
+
+function statusResult(status: HaStatus): ReadingResult {
+  const role = ifReadable(() => status.replication?.role)
+  const [online, daemons] = [ifReadable(() => status.pcsd), ifReadable(() => status.daemons)]
+  // Only a standby is sure to have replayed something.
+  const isNeeded = ({ fact }: Unreadable): boolean => role === 'slave' || fact !== haStatusFacts.replayLocation.name
+  return {
+    told: told(() => status.replication?.role ?? status.cluster),
+    facts: { cluster: told(() => status.cluster), ...online, ...daemons },
+    working: Object.entries(online ?? {}).flatMap(([server, state]) => (state === 'Online' ? server : [])),
+    unreadable: unreadableIn(status).filter(isNeeded),
+  }
 }
 
 /** The facts that may change because they depend on the time or on which server is active. */
@@ -68,12 +80,12 @@ const timeoutFactor = 5
 /** The readings share their sessions, which last as long as the browser. */
 const opened = new WeakMap<KeptBrowser, Map<string, SsmGui>>()
 
-function guiIn({ browser, target }: Reader<SsmTarget>, { secondLogin }: Pick<Kind, 'secondLogin'>): SsmGui {
+function guiIn({ access, browser, target }: Reader<SsmTarget>, { secondLogin }: Pick<Kind, 'secondLogin'>): SsmGui {
   const all = opened.get(browser) ?? new Map<string, SsmGui>()
   opened.set(browser, all)
   // A target with different wording needs its own reader.
-  const key = JSON.stringify([secondLogin, target.words ?? {}])
-  const gui = all.get(key) ?? new SsmGui(target, browser, timeoutFactor)
+  const key = JSON.stringify([secondLogin, target.words ?? {}, target.readings])
+  const gui = all.get(key) ?? new SsmGui(target, browser, timeoutFactor, access)
   all.set(key, gui)
   return gui
 }

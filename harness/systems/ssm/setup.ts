@@ -6,6 +6,7 @@ import { SsmConsole } from './access/console.ts'
 import { SsmGui } from './access/gui.ts'
 import { isRegistered, isUnregistered, licencesUsedBy, OwnProductConsole, tokenOf } from './access/own-product.ts'
 import type { OwnProduct, SsmTarget } from './target.ts'
+import { ifReadable } from './facts/values.ts'
 
 const roles = { master: 'active', slave: 'standby', down: 'without a database' }
 
@@ -64,10 +65,12 @@ export const setup: Setup<SsmTarget> = {
   ],
   certificates: { key: 'gui.ca', urls: ({ gui }) => [gui.url] },
   async introduce(access, node, signal) {
-    const { cluster, pcsd, replication } = (await new SsmConsole(access).haStatus(node, signal)).status
-    const peer = replication?.peer
-    const name = peer && Object.keys(pcsd).find(name => name !== peer.name)
-    const [standby] = replication?.toStandby ?? []
+    const { status } = await new SsmConsole(access).haStatus(node, signal)
+    const { cluster, replication } = status
+    // The questions ask for whatever is unreadable here.
+    const peer = ifReadable(() => replication?.peer && { ...replication.peer })
+    const name = peer && ifReadable(() => Object.keys(status.pcsd).find(name => name !== peer.name))
+    const heartbeat = ifReadable(() => replication?.toStandby[0]?.clientAddr)
     return {
       role: cluster === 'running' && replication ? roles[replication.role] : `in a cluster that is ${cluster}`,
       ...(name ? { name } : {}),
@@ -75,17 +78,18 @@ export const setup: Setup<SsmTarget> = {
         ? [
             {
               name: peer.name,
-              addresses: { public: peer.address, ...(standby ? { heartbeat: standby.clientAddr } : {}) },
+              addresses: { public: peer.address, ...(heartbeat ? { heartbeat } : {}) },
             },
           ]
         : [],
     }
   },
   async page(target, browser, signal) {
-    const gui = new SsmGui(target, browser)
+    // The table of readings reports what is unreadable, and tries the target file's own sources.
+    const gui = new SsmGui({ ...target, readings: {} }, browser)
     try {
-      const { cluster, active } = await shownAt(target.gui.url, gui.haPage(signal))
-      return `${cluster}, ${active.node} is active`
+      const page = await shownAt(target.gui.url, gui.haPage(signal))
+      return ifReadable(() => `${page.cluster}, ${page.active.node} is active`) ?? 'High Availability Status loads'
     } finally {
       await gui.close()
     }

@@ -36,6 +36,8 @@ import { SsmRest } from './access/rest.ts'
 import { presentation } from './presentation.ts'
 import { urlAt } from './access/server-at.ts'
 import { wordingFor, words } from './labels.ts'
+import { haPageFacts } from './facts/ha-page.ts'
+import { haStatusFacts } from './facts/ha-status.ts'
 
 export const ssm = systemWith<Ssm, SsmTarget>({
   name: 'ssm',
@@ -60,6 +62,8 @@ export const ssm = systemWith<Ssm, SsmTarget>({
     return { ...target.gui, labels: { username, password, send } }
   },
   readings,
+  facts: [...Object.values(haStatusFacts), ...Object.values(haPageFacts)],
+  modelled: 'SSM On-Prem 8 (8-202006 and 8-202105)',
   mayDiffer,
   residue: nodeState,
   configuration,
@@ -94,7 +98,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
     const { story, workload, alsoWrite, unique, browser, activeAtFirst, willMake, willDestroy, destroyed } = parts
     const cluster = new SsmCluster(parts.cluster.target, parts.cluster.access, parts.cluster)
     const console = new SsmConsole(cluster.access)
-    const gui = new SsmGui(cluster.target, browser)
+    const gui = new SsmGui(cluster.target, browser, 1, cluster.access)
     const ownGuis = new OwnGuis(cluster.target, browser)
     const around = new SsmEnvironment(cluster.access, browser)
     const licensing = new Licensing({

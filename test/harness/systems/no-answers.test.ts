@@ -65,7 +65,11 @@ const configurationOf = (system: string) => async (access: never) =>
   systemOf({ system } as never).configuration.read(access, signal)
 
 const readers: [name: string, healthy: string, read: (access: never) => Promise<unknown>][] = [
-  ['SSM: role', recorded('ssm/parse/transcripts/active.txt'), access => new SsmConsole(access).haStatus(node, signal)],
+  [
+    'SSM: role',
+    recorded('ssm/parse/transcripts/active.txt'),
+    async access => (await new SsmConsole(access).haStatus(node, signal)).status.replication?.role,
+  ],
   ['SSM: configuration', '<cib><configuration/></cib>', configurationOf('ssm')],
   ['ZStack: status', zshaStatus, access => askConsole(access, node, signal)],
   ['ZStack: configuration', zshaStatus, configurationOf('zstack')],

@@ -1,7 +1,8 @@
 // Runs commands in SSM's console over SSH and returns their output.
 import { AccessError, type Access } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
-import { parseHaStatus, type HaStatus } from '../parse/ha-status.ts'
+import { readHaStatus } from '../facts/ha-status.ts'
+import type { HaStatus } from '../parse/ha-status.ts'
 import { answered } from '../../../access/unanswered.ts'
 
 /** A command that takes longer counts as hung. An unreachable peer slows ha_status down but never blocks it. */
@@ -22,13 +23,16 @@ export class SsmConsole {
     this.#access = access
   }
 
-  /** Returns `ha_status` parsed and as printed. Rejects with NotUnderstood if the output cannot be parsed. */
-  async haStatus(node: NodeLike, signal: AbortSignal): Promise<{ status: HaStatus; transcript: string }> {
-    const { stdout, stderr } = await this.#access
-      .console(nameOf(node))
-      .run('ha_status', { signal, timeoutMs: commandLimitMs })
-    const transcript = answered(`ha_status on ${nameOf(node)}`, stdout + stderr)
-    return { status: parseHaStatus(transcript), transcript }
+  /** Returns `ha_status` parsed and as printed. A field that Haywire does not understand throws when it is used. */
+  haStatus(
+    node: NodeLike,
+    signal: AbortSignal,
+    timeoutMs: number = commandLimitMs,
+  ): Promise<{ status: HaStatus; transcript: string }> {
+    return readHaStatus({ access: this.#access, node: nameOf(node), signal }, async () => {
+      const { stdout, stderr } = await this.#access.console(nameOf(node)).run('ha_status', { signal, timeoutMs })
+      return answered(`ha_status on ${nameOf(node)}`, stdout + stderr)
+    })
   }
 
   /** Runs a command that changes the server, answers its prompt, and returns the output. */

@@ -4,25 +4,41 @@ import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { PageReader } from '../../../access/browser/page-reader.ts'
 import type { Seen, TextPattern } from '../../../access/browser/page-query.ts'
 import { NoPage, pageLimitMs, Tab, type Cookies } from '../../../access/browser/tab.ts'
-import { eventually } from '../../../time/eventually.ts'
+import { eventually, NotObserved } from '../../../time/eventually.ts'
 import { limited } from '../../../time/deadline.ts'
 import type { SsmTarget } from '../target.ts'
 import { AccountsPage, type Account } from './pages/accounts.ts'
-import { highAvailability, readHaPage, type HaPage } from './pages/high-availability.ts'
+import { highAvailability, readHaPage, type HaPage, type ShownPage } from './pages/high-availability.ts'
 import { networkInterface, readNetworkPage, type NetworkPage } from './pages/network.ts'
 import { anyOf, labelled, wordingFor, words, type SsmWord, type SsmWording } from '../labels.ts'
 import { isWorkspace, readWorkspace, type WorkspacePage } from './pages/workspace.ts'
 import { logInWithin, SsmLogin } from './login.ts'
+import type { Access } from '../../../access.ts'
+import { displayOf } from '../../../access/browser/display/display.ts'
+import { wordsOf } from '../../../access/browser/secrets-on-page.ts'
+import { shownOutputOf } from '../../../sources/page/whole-page.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import type { Origin } from '../../shared/facts/read-facts.ts'
+import { haPageFrom } from '../facts/ha-page.ts'
+import { among, tokensOf } from '../parse/wording.ts'
 
 /** What to click from the workspace to reach a window: a tile, then tabs. Windows have no URLs. */
 export type Way = readonly TextPattern[]
+
+type HaWindow = Awaited<ReturnType<Origin<ShownPage>['ask']>>
 
 /** The documented start page (Cisco, LIC225306), used if the target's URL has no path. */
 const workspaceUrl = '/admin/#/mainview'
 /** An open page counts as current this long after its last response. The application polls every few seconds. */
 const freshMs = 4000
 
+/** The time that a window may take to draw the rest, once it shows the cluster's data. */
+const drawnMs = 2000
+
 export class SsmGui {
+  readonly #access: Origin<ShownPage>['access']
+  /** The requests for the open window that are pending or have failed. */
+  readonly #unanswered = new Set<Request>()
   readonly #target: SsmTarget
   readonly #tab: Tab
   readonly #browser: KeptBrowser
@@ -35,7 +51,9 @@ export class SsmGui {
   readonly #login: SsmLogin
   readonly #timeoutFactor: number
 
-  constructor(target: SsmTarget, browser: KeptBrowser, timeoutFactor = 1) {
+  /** `access` is needed for the sources of the target file's `readings`. */
+  constructor(target: SsmTarget, browser: KeptBrowser, timeoutFactor = 1, access?: Pick<Access, 'readSource'>) {
+    this.#access = { target, ...(access?.readSource && { readSource: access.readSource.bind(access) }) }
     this.#timeoutFactor = timeoutFactor
     this.#target = target
     this.#browser = browser
@@ -49,17 +67,22 @@ export class SsmGui {
     return this.#words
   }
 
+  /** A field that Haywire does not understand throws when it is used. */
   haPage(signal: AbortSignal): Promise<HaPage> {
-    return this.read(highAvailability, readHaPage, signal)
+    return haPageFrom({ access: this.#access, signal, ask: () => this.#openHaPage(signal) })
   }
 
   /**
    * A cheaper `haPage` for polling: reads the open window if the server still answers its requests. Rejects with NoPage
    * if a request has been pending for longer than the page timeout.
    */
-  async glanceAtHaPage(signal: AbortSignal): Promise<HaPage> {
+  glanceAtHaPage(signal: AbortSignal): Promise<HaPage> {
+    return haPageFrom({ access: this.#access, signal, ask: () => this.#glance(signal) })
+  }
+
+  async #glance(signal: AbortSignal): Promise<HaWindow> {
     const shown = this.#shown
-    if (shown?.way !== String(highAvailability)) return this.haPage(signal)
+    if (shown?.way !== String(highAvailability)) return this.#openHaPage(signal)
     if (shown.waitingSince !== undefined) {
       const leftMs = Math.max(0, shown.waitingSince + pageLimitMs - performance.now())
       await eventually(
@@ -72,12 +95,46 @@ export class SsmGui {
         throw new NoPage('timeout', { cause })
       })
     }
-    if (performance.now() - shown.answeredAt > freshMs) return this.haPage(signal)
-    const page = await this.#tab.attempt(
-      async () => readHaPage(await this.#reader(await this.#tab.page()).look(signal), this.#words),
+    if (performance.now() - shown.answeredAt > freshMs) return this.#openHaPage(signal)
+    const window = await this.#tab.attempt(async () => {
+      const seen = await this.#reader(await this.#tab.page()).look(signal)
+      return this.#showsCluster(seen) ? this.#haWindow(seen, signal) : undefined
+    }, signal)
+    return window ?? this.#openHaPage(signal)
+  }
+
+  #openHaPage(signal: AbortSignal): Promise<HaWindow> {
+    const { readings, unwatched } = this.#target
+    const isKnownToDiffer = Object.keys({ ...readings, ...unwatched }).some(name => name.startsWith('ha-page.'))
+    return this.on(
+      highAvailability,
+      async (reader, signal) => {
+        const called = `the window ${String(highAvailability.at(-1))}`
+        const first = await reader.until(called, seen => (this.#showsCluster(seen) ? seen : undefined), signal)
+        if (isKnownToDiffer || readHaPage(first, this.#words)) return this.#haWindow(first, signal)
+        const since = performance.now()
+        const isDrawn = (seen: Seen): boolean =>
+          readHaPage(seen, this.#words) !== undefined || performance.now() - since > drawnMs
+        return this.#haWindow(await reader.until(called, seen => (isDrawn(seen) ? seen : undefined), signal), signal)
+      },
       signal,
     )
-    return page ?? this.haPage(signal)
+  }
+
+  /** Whatever its wording, the window has its data once it shows both servers. */
+  #showsCluster(seen: Seen): boolean {
+    const tokens = seen.phrases.flatMap(({ text }) => tokensOf(text))
+    const isShown = ({ name, addresses }: SsmTarget['nodes'][number]): boolean =>
+      tokens.some(token => among(token, [name, ...Object.values(addresses)]))
+    return this.#target.nodes.every(isShown) || readHaPage(seen, this.#words) !== undefined
+  }
+
+  /** The text for selectors costs a second look, so it is taken only if something needs it. */
+  async #haWindow(seen: Seen, signal: AbortSignal): Promise<HaWindow> {
+    const raw = { seen, wording: this.#words, servers: this.#target.nodes.map(({ name }) => name) }
+    const hasSelectors = Object.keys(this.#target.readings ?? {}).some(name => name.startsWith('ha-page.'))
+    if (!hasSelectors && readHaPage(seen, this.#words)) return { raw, output: { text: wordsOf(seen) } }
+    return { raw, output: shownOutputOf(await displayOf(await this.#tab.page(), signal)) }
   }
 
   /** Logs in with a fresh session and reads the admin workspace. Rejects with NoPage if no login is required. */
@@ -190,7 +247,8 @@ export class SsmGui {
 
   /**
    * Opens a window of the workspace and acts in it. Reloads the application first, because an open page keeps showing
-   * data from a server that is gone. Rejects with NoPage if the product refuses.
+   * data from a server that is gone. Rejects with NoPage if the product refuses, and with `Unreadable` if the window
+   * has loaded but does not show what `act` waits for.
    */
   on<T>(way: Way, act: (reader: PageReader, signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
     this.#shown = undefined
@@ -200,11 +258,23 @@ export class SsmGui {
         await this.#logIn(reader, signal)
         await this.#tab.keepCookies()
       }
+      this.#unanswered.clear()
       for (const words of way) await reader.press(labelled(words, this.#words), signal)
-      const done = await act(reader, signal)
+      const done = await act(reader, signal).catch(async (error: unknown) => {
+        if (!(error instanceof NotObserved) || !(await this.#hasLoaded(reader, signal))) throw error
+        const [awaited] = error.message.split('\n')
+        throw new Unreadable(`the page has loaded, but Haywire does not understand it (${awaited})`, { cause: error })
+      })
       this.#shown = { way: String(way), answeredAt: performance.now() }
       return done
     }, signal)
+  }
+
+  /** Every request has succeeded, and the page shows neither an error nor the login form. */
+  async #hasLoaded(reader: PageReader, signal: AbortSignal): Promise<boolean> {
+    if (this.#unanswered.size > 0) return false
+    const seen = await reader.look(signal)
+    return seen.phrases.length > 0 && seen.told('alert').length === 0 && !seen.field(this.#label('password'))
   }
 
   /** Opens a window and waits until `find` returns a value. */
@@ -251,10 +321,12 @@ export class SsmGui {
     const asks = (request: Request): boolean => ['xhr', 'fetch'].includes(request.resourceType())
     for (const event of ['request', 'response', 'requestfailed'] as const) page.removeAllListeners(event)
     page.on('request', request => {
+      if (asks(request) || request.isNavigationRequest()) this.#unanswered.add(request)
       if (this.#shown && asks(request)) this.#shown.waitingSince ??= performance.now()
     })
     page.on('response', response => {
       this.#login.noteResponse(response)
+      if (response.status() < 400) this.#unanswered.delete(response.request())
       if (!this.#shown || !asks(response.request())) return
       this.#shown.waitingSince = undefined
       if (response.ok()) this.#shown.answeredAt = performance.now()

@@ -22,9 +22,12 @@ export async function whoServes({ cluster, console, gui }: Witnesses, signal: Ab
     server,
     observed: `${answer.observed}, by ${server} ${how}`,
   })
-  const page = await gui.haPage(signal).catch(() => undefined)
+  const named = await gui
+    .haPage(signal)
+    .then(({ active }) => active.node)
+    .catch(() => undefined)
   signal.throwIfAborted()
-  if (page) return servedBy(page.active.node, 'according to its page')
+  if (named !== undefined) return servedBy(named, 'according to its page')
   const [only, ...more] = await mastersOf(cluster, console, signal)
   if (only !== undefined && more.length === 0) return servedBy(only, 'according to the consoles')
   return { ...answer, observed: `${answer.observed}, by a server that neither the page nor the consoles identify` }
@@ -33,7 +36,10 @@ export async function whoServes({ cluster, console, gui }: Witnesses, signal: Ab
 /** The console timeout. A powered-off server never answers, and cannot be the one that serves. */
 const consoleMs = 8000
 
-/** The servers whose console reports master. The VIP and the web application follow that role (SSM-12). */
+/**
+ * The servers whose console reports master. The VIP and the web application follow that role (SSM-12). Rejects if a
+ * console answers with a role that is unreadable.
+ */
 async function mastersOf(
   { nodes }: SsmCluster,
   console: Pick<SsmConsole, 'haStatus'>,

@@ -8,7 +8,7 @@ import { accounts, registrations } from '../workload/writes.ts'
 import { activeServer } from './active-server.ts'
 import { vip } from './endpoints.ts'
 import { nothingStalePromoted } from './nothing-stale-promoted.ts'
-import { activeServers, readHaPage, stoppedServers, vipOwners } from './readings.ts'
+import { activeServers, loadedPage, stoppedServers, vipOwners } from './readings.ts'
 import { descriptions } from './records.ts'
 import { replicationRunsFromActiveToStandby } from './replication-runs-from-active-to-standby.ts'
 import { leakedState } from './leaked-state.ts'
@@ -72,7 +72,7 @@ const general = generalChecks({
   },
   noReadOutage: {
     door: endpoint,
-    page: { probe: 'gui', called: 'High Availability Status', read: readHaPage },
+    page: { probe: 'gui', called: 'High Availability Status', read: loadedPage },
   },
   consistentStatus: { ...views, ...differing({ judges: oneServerStaysUp }) },
   demotionBeforeTakeover: {

@@ -1,9 +1,19 @@
 // Parses the samples of SSM's probes for the checks. A sample in any other form counts as missing.
 import type { ScenarioView } from '../../../check.ts'
 import { readAnswer, readClaim, textOrNull, type EndpointAnswer, type Claim } from '../../../checks/analysis/answers.ts'
-import { isRecord, nodesOf, memoized, readingsOf, sourcesOf, type Readings } from '../../../checks/analysis/evidence.ts'
+import {
+  isRecord,
+  nodesOf,
+  memoized,
+  readingsOf,
+  sourcesOf,
+  type ProbeReading,
+  type Readings,
+  type SampleSource,
+} from '../../../checks/analysis/evidence.ts'
 import { primariesBy, holdsOr, type PrimaryProbe } from '../../../checks/analysis/primaries.ts'
 import { roleSamplesOf, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
+import { isUnread } from '../facts/values.ts'
 
 /** The longest gap allowed in each probe's samples: about ten periods, so that one slow sample is not a gap. */
 export const gapMs = {
@@ -37,17 +47,38 @@ export const databasesOf = memoized((view): (Readings<Sql> & { node: string })[]
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: 'sql', node }, readSql) })),
 )
 
-/** The samples of each server's console. */
+/** The samples of each server's console, without those whose role is unreadable. */
 export const consolesOf = memoized((view): (Readings<ConsoleClaim> & { node: string })[] =>
-  nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: 'console', node }, readConsole) })),
+  nodesOf(view).map(node => ({
+    node,
+    ...readableOf(view, { probe: 'console', node }, readConsole, ({ replication }) =>
+      isRecord(replication) ? replication.role : replication,
+    ),
+  })),
 )
 
-/** The samples of the High Availability Status page. */
-export const haPagesOf = memoized((view): Readings<HaPageClaim> => readingsOf(view, { probe: 'gui' }, readHaPage))
+/** The samples of the High Availability Status page, without those whose state is unreadable. */
+export const haPagesOf = memoized((view): Readings<HaPageClaim> =>
+  readableOf(view, { probe: 'gui' }, readHaPage, ({ cluster }) => cluster),
+)
+
+/** A sample whose main fact is unreadable is neither an answer nor a refusal, so it leaves a gap. */
+function readableOf<T>(
+  view: ScenarioView,
+  source: SampleSource,
+  read: (value: unknown) => T | undefined,
+  mainFact: (value: Record<string, unknown>) => unknown,
+): Readings<T> {
+  const orNull = (value: unknown): T | null | undefined =>
+    isRecord(value) && isUnread(mainFact(value)) ? null : read(value)
+  const { readings, odd } = readingsOf(view, source, orNull)
+  return { readings: readings.filter((reading): reading is ProbeReading<T> => reading.value !== null), odd }
+}
 
 /** Why that page has no samples, if the target ruled it out before the first fault. */
 export function whyNoHaPages(view: ScenarioView): string | undefined {
-  return haPagesOf(view).readings.length === 0 ? view.begin?.unwatched?.['ha-page'] : undefined
+  const { unwatched = {} } = view.begin ?? {}
+  return unwatched['ha-page.cluster'] ?? (haPagesOf(view).readings.length === 0 ? unwatched['ha-page'] : undefined)
 }
 
 /** The HTTPS responses at the VIP, per probe location. */
@@ -149,7 +180,12 @@ export interface HaPageClaim {
 export function readHaPage(value: unknown): HaPageClaim | undefined {
   if (!isRecord(value) || (value.cluster !== 'Normal' && value.cluster !== 'Degraded') || !isRecord(value.active))
     return undefined
-  return { cluster: value.cluster, active: textOrNull(value.active.node) }
+  return { cluster: value.cluster, active: nameOrNull(value.active.node) }
+}
+
+/** A page whose state is unreadable has loaded all the same. */
+export function loadedPage(value: unknown): object | undefined {
+  return isRecord(value) && isUnread(value.cluster) ? value : readHaPage(value)
 }
 
 export interface ConsoleClaim {
@@ -157,19 +193,29 @@ export interface ConsoleClaim {
   /** The peer named in the role line: `Replicating from …`. */
   peer: string | null
   streaming: boolean
+  /** Why `streaming` says nothing: the standbys are unreadable, or not checked. */
+  unread?: string
 }
 
 export function readConsole(value: unknown): ConsoleClaim | undefined {
   if (!isRecord(value) || typeof value.cluster !== 'string') return undefined
   const { replication } = value
   if (replication === null) return { role: null, peer: null, streaming: false }
-  if (!isRecord(replication) || !Array.isArray(replication.toStandby)) return undefined
-  const { role, peer } = replication
+  if (!isRecord(replication)) return undefined
+  const { role, peer, toStandby } = replication
   if (role !== 'master' && role !== 'slave' && role !== 'down') return undefined
-  const rows: unknown[] = replication.toStandby
+  if (!Array.isArray(toStandby) && !isUnread(toStandby)) return undefined
+  const states: unknown[] = Array.isArray(toStandby) ? toStandby.map(row => isRecord(row) && row.state) : [toStandby]
+  const streaming = states.includes('streaming')
+  const unread = streaming ? undefined : states.find(isUnread)
   return {
     role,
-    peer: isRecord(peer) ? textOrNull(peer.name) : null,
-    streaming: rows.some(row => isRecord(row) && row.state === 'streaming'),
+    peer: isRecord(peer) ? nameOrNull(peer.name) : null,
+    streaming,
+    ...(typeof unread === 'string' && { unread }),
   }
+}
+
+function nameOrNull(value: unknown): string | null {
+  return isUnread(value) ? null : textOrNull(value)
 }

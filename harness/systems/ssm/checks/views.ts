@@ -33,6 +33,7 @@ import {
   whyNoHaPages,
   type Sql,
 } from './readings.ts'
+import { unreadable } from '../facts/values.ts'
 
 /** How long a source's last sample stays valid: a few periods of its probe. */
 const meantMs = { gui: 10_000, console: 15_000, sql: 2500, 'vip-https': 2000, 'vip-arp': 5000 } as const
@@ -67,8 +68,8 @@ export const views: ViewsFacts = {
     const health: View[] = [
       viewOf('the GUI', gui.readings, meantMs.gui, ({ cluster }) => (cluster === 'Normal' ? 'healthy' : 'degraded')),
       ...consoles.map(({ node, readings }) =>
-        viewOf(`the console of ${node}`, readings, meantMs.console, ({ role, streaming }) =>
-          role === 'master' ? (streaming ? 'healthy' : 'degraded') : null,
+        viewOf(`the console of ${node}`, readings, meantMs.console, ({ role, streaming, unread }) =>
+          role === 'master' && !unread ? (streaming ? 'healthy' : 'degraded') : null,
         ),
       ),
       // A receiver may be waiting for a dead sender, so only its absence proves anything.
@@ -96,7 +97,7 @@ export const views: ViewsFacts = {
       within(
         calm,
         viewOf(`the console of ${node}`, consoles[index]?.readings ?? [], meantMs.console, ({ role, peer }) =>
-          role === 'slave' ? `follows ${peer ?? 'its peer'}` : null,
+          role === 'slave' && peer !== null ? `follows ${peer}` : null,
         ),
       ),
       within(
@@ -142,7 +143,13 @@ export const views: ViewsFacts = {
       ...[gui, arp, ...consoles, ...sql, ...wire].flatMap(({ odd }) => odd),
       ...(readsGui ? missingSamples(view, 'the GUI', gui.readings, gapMs.gui) : []),
       ...consoles.flatMap(({ node, readings }) =>
-        missingSamples(view, `the console of ${node}`, readings, gapMs.console, outOfReach(view, node, readings)),
+        missingSamples(
+          view,
+          `the console of ${node}`,
+          readings.filter(({ value }) => value?.unread !== unreadable),
+          gapMs.console,
+          outOfReach(view, node, readings),
+        ),
       ),
       ...(lacks(view, 'sql') ? [] : sql).flatMap(({ node, readings }) =>
         missingSamples(view, `the database of ${node}`, readings, gapMs.sql, outOfReach(view, node, readings)),

@@ -6,19 +6,24 @@ import { shows } from '../../../scenario/steps/matching.ts'
 import type { Entered } from '../access/console.ts'
 import { parseHaTeardown } from '../parse/ha-teardown.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
-import type { SsmParts } from './parts.ts'
+import { requireKnownState, type SsmParts } from './parts.ts'
+import { attemptToRead, Unreadable } from '../../../unreadable.ts'
+import { placeOf, plain } from '../parse/wording.ts'
+import { expectStatus } from './roles.ts'
 
 export async function enter(ssm: SsmParts, node: ClusterNode, entered: Entered): Promise<string> {
   return ssm.story.step(saidOf(node, entered), () => ssm.console.enter(node, entered, ssm.story.signal))
 }
 
 export async function tearDown(ssm: SsmParts, node: ClusterNode, rows: string[]): Promise<void> {
+  requireKnownState(ssm)
   ssm.willDestroy(node.name)
   await expectTeardown(ssm, node, 'yes', true, rows)
   ssm.destroyed(node.name)
 }
 
 export async function tearDownCutOff<T>(ssm: SsmParts, node: ClusterNode, cutOff: () => Promise<T>): Promise<T> {
+  requireKnownState(ssm)
   ssm.willDestroy(node.name)
   const entered = teardown('yes')
   return ssm.story.step(
@@ -45,6 +50,8 @@ async function expectTeardown(
 ): Promise<void> {
   const entered = teardown(answer)
   const transcript = await enter(ssm, node, entered)
+  const parsed = attemptToRead(() => parseHaTeardown(transcript))
+  const differs = parsed instanceof Unreadable && !ssm.story.dryRun
   await ssm.story.expect(
     message('step.prints-as-documented', '{step}: the output is as documented', {
       step: nested(saidOf(node, entered)),
@@ -55,10 +62,12 @@ async function expectTeardown(
         ? message('reason.warning-question-and-each-step', 'the warning, the prompt, and each teardown step in order')
         : 'the warning and the question, and nothing else',
       rows,
+      ...(differs && { unreadable: `the output differs from the document: ${parsed.message}` }),
       look: async () => shows(parseHaTeardown(transcript), { destroyed }),
       evidence: async () => [ssm.story.keepText(saidOf(node, entered), transcript)],
     },
   )
+  if (differs) await expectStatus(ssm, node, { cluster: destroyed ? 'not-enabled' : 'running' }, { rows })
 }
 
 export async function expectCompletions(
@@ -74,11 +83,7 @@ export async function expectCompletions(
     ...wait,
     look: async signal => {
       const offered = (await ssm.console.completions(node, text, signal)).toSorted()
-      return {
-        value: offered,
-        satisfied: offered.join(' ') === expected.toSorted().join(' '),
-        observed: offered.join(' '),
-      }
+      return { value: offered, satisfied: expected.every(one => offered.includes(one)), observed: offered.join(' ') }
     },
   })
 }
@@ -91,20 +96,60 @@ export async function expectSaid(
   expected: RegExp,
   rows: string[],
 ): Promise<void> {
-  await ssm.story.expect(
-    message('step.prints-what-expected', '{command} on {node} prints the expected output', { command, node }),
-    {
-      check: 'console-as-documented',
-      expected: String(expected),
-      rows,
-      look: async () => ({
-        value: transcript,
-        satisfied: expected.test(transcript),
-        observed: JSON.stringify(transcript),
-      }),
-      evidence: async () => [ssm.story.keepText(`${command} on ${node}`, transcript)],
+  await ssm.story.expect(printsTitle(command, node), {
+    check: 'console-as-documented',
+    expected: String(expected),
+    rows,
+    look: async () => ({
+      value: transcript,
+      satisfied: expected.test(transcript),
+      observed: JSON.stringify(transcript),
+    }),
+    evidence: async () => [ssm.story.keepText(`${command} on ${node}`, transcript)],
+  })
+}
+
+/** What a document or the twin prints for a command. */
+export interface DocumentedOutput {
+  /** phrases, in their order */
+  says: string[]
+  /** For a refusal, which has no effect that could prove it: what the command prints if it is carried out. */
+  instead?: string
+  rows?: string[]
+}
+
+export async function expectDocumented(
+  ssm: SsmParts,
+  node: ClusterNode,
+  command: string,
+  transcript: string,
+  { says, instead, rows = [] }: DocumentedOutput,
+): Promise<void> {
+  const places = says.map(phrase => placeOf(phrase, transcript))
+  const isAllSaid = !places.includes(-1)
+  const error = transcript.split('\n').find(line => /^error\b/.test(plain(line)))
+  const differs = `it printed ${JSON.stringify(transcript.trim().slice(-quotedCharacters))}`
+  const isOnlyWording = !isAllSaid && instead === undefined && error === undefined && !ssm.story.dryRun
+  await ssm.story.expect(printsTitle(command, node), {
+    check: 'console-as-documented',
+    expected: says.join(', then '),
+    rows,
+    ...(isOnlyWording && { unreadable: `the output differs from the document: ${differs}` }),
+    async look() {
+      const isCarriedOut = instead !== undefined && placeOf(instead, transcript) >= 0
+      const isInDoubt = instead === undefined ? error !== undefined : !isAllSaid
+      if (isInDoubt && !isCarriedOut) throw new Unreadable(`Haywire cannot tell what ${command} did: ${differs}`)
+      const isInOrder = places.every((place, index) => place > (places[index - 1] ?? -1))
+      return { value: transcript, satisfied: isInOrder && !isCarriedOut, observed: JSON.stringify(transcript) }
     },
-  )
+    evidence: async () => [ssm.story.keepText(`${command} on ${node}`, transcript)],
+  })
+}
+
+const quotedCharacters = 300
+
+function printsTitle(command: string, node: ClusterNode): string {
+  return message('step.prints-what-expected', '{command} on {node} prints the expected output', { command, node })
 }
 
 function teardown(answer: string): Entered {

@@ -5,6 +5,8 @@ import type { Entered } from '../access/console.ts'
 import type { Ssm } from './expectations.ts'
 import { masterOf, notEnabled, slaveOf } from './shown.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { requireKnownState } from './parts.ts'
 
 /** The two servers in deployment order. Keys are generated on the first, whichever server is active. */
 export function deployedFromTo({ cluster }: Ssm): { first: ClusterNode; second: ClusterNode } {
@@ -25,26 +27,44 @@ export async function reinstallSecond(ssm: Ssm): Promise<void> {
 
 /** Runs `ha_generatekeys` on the first server and returns the public key. */
 export async function generateKeys(ssm: Ssm, rows: string[]): Promise<string> {
-  const publicKey = /^(?:ecdsa|ssh)-\S+ \S+(?: \S+)?$/m
+  const publicKey = /\b(?:ecdsa|ssh)-\S+ AAAA\S+(?: \S+$)?/m
   const { first } = deployedFromTo(ssm)
   const keys = await ssm.enter(first, { command: 'ha_generatekeys' })
+  if (!ssm.story.dryRun && !publicKey.test(keys))
+    throw new Unreadable('Haywire finds no public key in the output of ha_generatekeys')
   await ssm.expectSaid(first, 'ha_generatekeys', keys, publicKey, rows)
   return publicKey.exec(keys)?.[0] ?? ''
+}
+
+const successOf: Record<string, string> & Record<'ha_provision_standby' | 'ha_deploy', string> = {
+  ha_provision_standby: 'This server is ready to become the standby',
+  ha_deploy: 'HA cluster has been deployed',
+}
+
+/** Enters a command of the deployment out of turn, and expects a refusal that says why. */
+export async function expectRefusal(
+  ssm: Ssm,
+  node: ClusterNode,
+  { called, why, rows, ...entered }: Entered & { called: string; why: string; rows: string[] },
+): Promise<void> {
+  requireKnownState(ssm)
+  const instead = successOf[entered.command] ?? ''
+  await ssm.expectDocumented(node, called, await ssm.enter(node, entered), { says: [why], instead, rows })
 }
 
 /** Provisions the standby, deploys the cluster, and waits until the first server serves and the second replicates. */
 export async function deploy(ssm: Ssm, key: string, rows: string[]): Promise<void> {
   const { first, second } = deployedFromTo(ssm)
-  await ssm.expectSaid(
-    second,
-    'ha_provision_standby',
-    await ssm.enter(second, provision(key)),
-    /This server is ready to become the standby\./,
+  requireKnownState(ssm)
+  await ssm.expectDocumented(second, 'ha_provision_standby', await ssm.enter(second, provision(key)), {
+    says: [successOf.ha_provision_standby],
     rows,
-  )
-  const deployed =
-    /Deploying HA cluster\.\.\.[^]*Starting Cluster \(corosync\)\.\.\.[^]*Starting Cluster \(pacemaker\)\.\.\.[^]*HA cluster has been deployed\.[^]*$/
-  await ssm.expectSaid(first, 'ha_deploy', await ssm.enter(first, { command: 'ha_deploy' }), deployed, rows)
+  })
+  requireKnownState(ssm)
+  await ssm.expectDocumented(first, 'ha_deploy', await ssm.enter(first, { command: 'ha_deploy' }), {
+    says: ['Deploying HA cluster', 'Starting Cluster (corosync)', 'Starting Cluster (pacemaker)', successOf.ha_deploy],
+    rows,
+  })
   ssm.story.stage('settle')
   const rejoined: ExpectOptions = { within: ssm.timeouts.rejoin, rows }
   await ssm.expectVipServedBy(first, { within: ssm.timeouts.takeover, rows })

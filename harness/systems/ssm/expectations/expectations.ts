@@ -35,7 +35,16 @@ import {
 } from './accounts.ts'
 import { activeServer, expectStatus, statusNow, expectMasterDespite } from './roles.ts'
 import { forgetsFailures, comesBackFromLinkDown, reinstall, expectTakesWrites } from './servers.ts'
-import { enter, tearDown, tearDownCutOff, expectNoTeardown, expectCompletions, expectSaid } from './console.ts'
+import {
+  enter,
+  tearDown,
+  tearDownCutOff,
+  expectNoTeardown,
+  expectCompletions,
+  expectSaid,
+  expectDocumented,
+  type DocumentedOutput,
+} from './console.ts'
 import { expectSteady, expectFollows, expectHealthy } from './recovery.ts'
 import { logInAndOut, expectLoggedOut, expectNoStrangers, expectLogIn } from './logins.ts'
 import { expectVipServedBy, expectVipServedByOneOf, expectVipUnserved, expectNoGui } from './vip.ts'
@@ -125,7 +134,7 @@ export class Ssm {
     return enter(this.#parts, node, entered)
   }
 
-  /** Removes the server from its cluster with `ha_teardown`, and expects the documented output. */
+  /** Removes the server from its cluster with `ha_teardown`. If the output is not as documented, `ha_status` must show it. */
   tearDown(node: ClusterNode, rows: string[]): Promise<void> {
     return tearDown(this.#parts, node, rows)
   }
@@ -145,7 +154,7 @@ export class Ssm {
     return reinstall(this.#parts, node)
   }
 
-  /** Expects exactly these tab completions on the console, in any order. */
+  /** Expects these tab completions on the console, in any order. It may offer more. */
   expectCompletions(node: ClusterNode, text: string, expected: string[], wait?: ExpectOptions): Promise<void> {
     return expectCompletions(this.#parts, node, text, expected, wait)
   }
@@ -237,6 +246,19 @@ export class Ssm {
   /** Expects the output of a console command that has already run to match. */
   expectSaid(node: ClusterNode, command: string, transcript: string, expected: RegExp, rows: string[]): Promise<void> {
     return expectSaid(this.#parts, node, command, transcript, expected, rows)
+  }
+
+  /**
+   * Compares that output with the documented phrases by their words. Other wording is reported as not checked, so prove
+   * the command by its effect. An error message, or a refusal in other words, is inconclusive.
+   */
+  expectDocumented(
+    node: ClusterNode,
+    command: string,
+    transcript: string,
+    documented: DocumentedOutput,
+  ): Promise<void> {
+    return expectDocumented(this.#parts, node, command, transcript, documented)
   }
 
   /** Expects the High Availability Status page at the VIP to match. */

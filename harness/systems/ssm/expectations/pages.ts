@@ -10,15 +10,27 @@ import type { HaPage } from '../access/pages/high-availability.ts'
 import type { NetworkPage } from '../access/pages/network.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import { readSystemHealth, type SystemHealth } from '../access/pages/system-health.ts'
-import { anyOf, type SsmWord } from '../labels.ts'
+import { anyOf, usual, type SsmWord } from '../labels.ts'
 import type { SsmParts } from './parts.ts'
+import { NotObserved } from '../../../time/eventually.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { changed } from '../facts/values.ts'
+import { otherWording, placeOf } from '../parse/wording.ts'
+import { degradedSentence, normalSentence } from '../readings/high-availability.ts'
+
+interface Window {
+  way: Way
+  shows: SsmWord[]
+  /** the entry of the table that reads it on the healthy cluster */
+  reading: string
+}
 
 /** The windows that need no setup, and words that each must show. */
-const windows: { way: Way; shows: SsmWord[] }[] = [
-  { way: [], shows: ['supportCenter', 'accounts'] },
-  { way: ['High Availability Status'], shows: ['activeServer'] },
-  { way: ['Accounts'], shows: ['accountStatus'] },
-  { way: ['Network'], shows: ['networkInterface', 'general'] },
+const windows: Window[] = [
+  { way: [], shows: ['supportCenter', 'accounts'], reading: 'workspace-tiles' },
+  { way: ['High Availability Status'], shows: ['activeServer', 'standbyServer', 'heartbeat'], reading: 'ha-page' },
+  { way: ['Accounts'], shows: ['accountStatus', 'account'], reading: 'accounts-page' },
+  { way: ['Network'], shows: ['networkInterface', 'general'], reading: 'network-page' },
 ]
 /** For each part of the High Availability Status page, the reading that verifies it on the healthy cluster. */
 const readingOf: Record<string, string | undefined> = {
@@ -45,9 +57,11 @@ export async function expectEveryPage(ssm: SsmParts): Promise<void> {
       expected: `${windows.map(nameOf).join(', ')}: each time`,
       look: async signal => {
         const missing: string[] = []
-        const read = ({ way, shows }: (typeof windows)[number]): Promise<true> =>
+        const read = ({ way, shows }: Window): Promise<true> =>
           ssm.gui.read(way, (seen, words) => shows.some(word => seen.shows(anyOf(words[word]))) || undefined, signal)
-        for (const window of wanted)
+        const unknown = new Map<Window, Unreadable>()
+        for (const window of wanted) {
+          if (unknown.has(window)) continue
           await read(window)
             .catch((error: unknown) => {
               // A busy host can delay a healthy page, so retry a timeout once.
@@ -55,15 +69,24 @@ export async function expectEveryPage(ssm: SsmParts): Promise<void> {
               throw error
             })
             .catch((error: unknown) => {
-              if (!(error instanceof NoPage)) throw error
-              missing.push(`${nameOf(window)}: ${error.message}`)
+              const differed = ssm.cluster.target.unwatched?.[window.reading]
+              if (differed !== undefined && isOtherWording(error))
+                unknown.set(window, otherWording(nameOf(window), differed))
+              else if (error instanceof NoPage) missing.push(`${nameOf(window)}: ${error.message}`)
+              else if (error instanceof Unreadable) unknown.set(window, error)
+              else throw error
             })
+        }
+        const leftOut = [...unknown.values()]
+        const doubt = leftOut.find(({ isLeftOut }) => !isLeftOut)
+        if (doubt && missing.length === 0) throw doubt
         return {
           value: missing,
           satisfied: missing.length === 0,
+          leftOut,
           observed:
             missing.length === 0
-              ? message('reason.all-of-them', 'all {number}', { number: wanted.length })
+              ? message('reason.all-of-them', 'all {number}', { number: wanted.length - unknown.size * rounds })
               : `${missing.length} of ${wanted.length} failed to load: ${missing.join('; ')}`,
         }
       },
@@ -119,7 +142,20 @@ export async function expectPage(
     expected: say(expected),
     every: '500ms',
     ...wait,
-    look: async signal => shows(await ssm.gui.haPage(signal), expected),
+    look: async signal => shows(withDocumentedSentence(await ssm.gui.haPage(signal), expected), expected),
+  })
+}
+
+/** A documented sentence is recognized by its words. Only the other documented sentence contradicts it. */
+function withDocumentedSentence(page: HaPage, { message: wanted }: Partially<HaPage>): HaPage {
+  const sentences = [normalSentence, degradedSentence]
+  if (!sentences.some(sentence => sentence === wanted)) return page
+  return changed(page, {
+    message: said => {
+      const documented = sentences.filter(sentence => placeOf(sentence, said) >= 0)
+      if (documented.length > 0) return documented.join(' ')
+      throw otherWording("the sentence beside the cluster's state", `it says ${JSON.stringify(said)}`)
+    },
   })
 }
 
@@ -140,9 +176,14 @@ export async function expectWorkspace(
       needs: ['workspace-tiles'],
       expected: say(expected),
       ...wait,
-      look: async signal => shows(await gui.workspace(signal), expected),
+      look: async signal => shows(changed(await gui.workspace(signal), { title: knownTitle }), expected),
     },
   )
+}
+
+function knownTitle(title: string): string {
+  if (title === '') throw otherWording("the product's name", `the page does not say ${usual.product[0]}`)
+  return title
 }
 
 export async function expectSystemHealth(
@@ -176,6 +217,13 @@ export async function expectNetwork(
       ...wait,
       look: async signal => shows(await gui.network(signal), expected),
     },
+  )
+}
+
+/** The window has loaded with other words, or the workspace has no tile of that name. */
+function isOtherWording(error: unknown): boolean {
+  return (
+    error instanceof Unreadable || (error instanceof NoPage && error.cause instanceof NotObserved && !isLate(error))
   )
 }
 

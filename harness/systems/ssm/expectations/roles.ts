@@ -3,11 +3,12 @@ import type { ClusterNode } from '../../../cluster.ts'
 import { message } from '../../../message.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import { shows, type Partially } from '../../../scenario/steps/matching.ts'
-import type { HaStatus, Lag } from '../parse/ha-status.ts'
+import type { HaStatus, Lag, Standby } from '../parse/ha-status.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { SsmParts } from './parts.ts'
 import { markJudged } from '../../../scenario/steps/notes.ts'
 import { linesAbout, roleLine, sayStatus } from './status-words.ts'
+import { changed, ifReadable, told } from '../facts/values.ts'
 
 export async function activeServer(ssm: SsmParts, among = ssm.cluster.nodes): Promise<ClusterNode> {
   const roles = await Promise.all(
@@ -41,7 +42,7 @@ export async function expectStatus(
       const { status } = await ssm.console.haStatus(node, signal)
       markJudged(linesAbout(expected))
       const found = shows(withPlainLags(status), expected)
-      return { ...found, observed: sayStatus(found.value, expected) || found.observed }
+      return { ...found, observed: ifReadable(() => sayStatus(found.value, expected)) || found.observed }
     },
   })
 }
@@ -60,8 +61,8 @@ export async function expectMasterDespite(
 ): Promise<void> {
   // The document says that these may happen, so each is verified only if it did.
   const happened = {
-    'SSM-16': early && early.failedActions.length > 0,
-    'SSM-17': early && early.replication?.role !== 'master',
+    'SSM-16': failuresIn(early).length > 0,
+    'SSM-17': ifReadable(() => early && early.replication?.role !== 'master'),
   }
   await ssm.story.expect(
     message('step.master-despite', '{node} is master, despite failed actions or an outdated role line', {
@@ -72,21 +73,26 @@ export async function expectMasterDespite(
       expected: 'replication master',
       rows: Object.entries(happened).flatMap(([id, did]) => (did || ssm.story.dryRun ? id : [])),
       look: async signal => {
-        const { replication, failedActions } = (await ssm.console.haStatus(survivor, signal)).status
+        const { status } = await ssm.console.haStatus(survivor, signal)
+        const { replication } = status
         markJudged([roleLine])
-        const failed = [...(early?.failedActions ?? []), ...failedActions].map(
-          ({ operation, node, reason }) => `${operation} on ${node} (${reason})`,
-        )
+        const failed = [...failuresIn(early), ...failuresIn(status)]
         return {
           value: replication,
           satisfied: replication?.role === 'master',
           observed:
-            `role ${replication?.role ?? 'none'}; right after the stop: ${early?.replication?.role ?? 'not read'}; ` +
+            `role ${replication?.role ?? 'none'}; right after the stop: ${told(() => early?.replication?.role ?? 'not read')}; ` +
             `failed actions: ${[...new Set(failed)].join(', ') || 'none'}`,
         }
       },
     },
   )
+}
+
+/** They only explain the result, so unreadable ones are left out. */
+function failuresIn(status: HaStatus | undefined): string[] {
+  const actions = ifReadable(() => status?.failedActions) ?? []
+  return actions.map(({ operation, node, reason }) => `${operation} on ${node} (${reason})`)
 }
 
 /**
@@ -95,19 +101,9 @@ export async function expectMasterDespite(
  */
 function withPlainLags(status: HaStatus): HaStatus {
   const plain = (lag: Lag): Lag => (lag === null || (typeof lag === 'string' && lag.startsWith('00:00:00')) ? 0 : lag)
-  const { replication } = status
-  return replication === null
-    ? status
-    : {
-        ...status,
-        replication: {
-          ...replication,
-          toStandby: replication.toStandby.map(standby => ({
-            ...standby,
-            writeLag: plain(standby.writeLag),
-            flushLag: plain(standby.flushLag),
-            replayLag: plain(standby.replayLag),
-          })),
-        },
-      }
+  const plainLags = (standby: Standby): Standby =>
+    changed(standby, { writeLag: plain, flushLag: plain, replayLag: plain })
+  return changed(status, {
+    replication: replication => replication && changed(replication, { toStandby: all => all.map(plainLags) }),
+  })
 }

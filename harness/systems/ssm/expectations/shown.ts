@@ -4,7 +4,7 @@ import type { Partially } from '../../../scenario/steps/matching.ts'
 import type { SsmCluster } from '../cluster.ts'
 import type { HaPage } from '../access/pages/high-availability.ts'
 import type { HaStatus } from '../parse/ha-status.ts'
-import { normalSentence } from '../readings/high-availability.ts'
+import { degradedSentence, normalSentence } from '../readings/high-availability.ts'
 
 /** Running and enabled at boot, on both servers (SSM-08). */
 const daemons = { corosync: 'active/enabled', pacemaker: 'active/enabled', pcsd: 'active/enabled' }
@@ -98,7 +98,7 @@ export function degradedPage(cluster: SsmCluster, active: ClusterNode): Partiall
   const standby = cluster.otherThan(active)
   return {
     cluster: 'Degraded',
-    message: 'The cluster is degraded One of the cluster nodes is offline',
+    message: degradedSentence,
     heartbeat: 'Disconnected',
     vip: cluster.vip,
     active: { ...tile(active), role: 'Active Server', state: 'Active' },

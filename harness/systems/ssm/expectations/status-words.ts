@@ -2,7 +2,7 @@
 import { say, type Partially } from '../../../scenario/steps/matching.ts'
 import type { HaStatus, Replication } from '../parse/ha-status.ts'
 
-export const roleLine = /^\s*(?:Database is currently|(?:Database|DB) service not)/
+export const roleLine = /^\s*(?:Database is currently|(?:Database|DB) service not)/i
 
 const clusterWords: Record<string, string> = {
   running: 'the cluster is running',

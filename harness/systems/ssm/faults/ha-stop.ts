@@ -8,6 +8,8 @@ import { commandOn } from '../../../scenario/titles.ts'
 import { SsmConsole } from '../access/console.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { answered } from '../../../access/unanswered.ts'
+import { ifChecked } from '../../../unreadable.ts'
+import { ifReadable, told } from '../facts/values.ts'
 
 /** A stop demotes the database and stops each resource in turn. A start may have to copy the database. */
 const commandLimitMs = 120_000
@@ -124,17 +126,25 @@ type View = { satisfied: boolean; observed: string }
 
 async function ownView(node: string, access: Access, signal: AbortSignal): Promise<View> {
   const { status } = await new SsmConsole(access).haStatus(node, signal)
-  return { satisfied: status.cluster === 'stopped', observed: `${node}: cluster ${status.cluster}` }
+  const role = ifReadable(() => status.replication?.role)
+  const stillHas = status.cluster === 'stopped' && (role === 'master' || role === 'slave')
+  return {
+    satisfied: status.cluster === 'stopped' && !stillHas,
+    observed: `${node}: cluster ${status.cluster}${stillHas ? `, but its database is still ${role}` : ''}`,
+  }
 }
 
 async function peerView(peer: string, node: string, access: Access, signal: AbortSignal): Promise<View> {
   try {
     const { status } = await new SsmConsole(access).haStatus(peer, signal)
     const addresses = Object.values(access.target.nodes.find(({ name }) => name === node)?.addresses ?? {})
-    const streams = (status.replication?.toStandby ?? []).filter(({ clientAddr }) => addresses.includes(clientAddr))
+    const streams = ifChecked(() =>
+      (status.replication?.toStandby ?? []).filter(({ clientAddr }) => addresses.includes(clientAddr)),
+    )
+    if (!streams) return { satisfied: true, observed: `${peer}: its standbys are not checked` }
     return {
       satisfied: streams.length === 0,
-      observed: `${peer}: cluster ${status.cluster}, ${streams.length > 0 ? 'still streams' : 'no stream'} to ${node}`,
+      observed: `${peer}: cluster ${told(() => status.cluster)}, ${streams.length > 0 ? 'still streams' : 'no stream'} to ${node}`,
     }
   } catch (error) {
     // If the peer is down too, the node's own status has to suffice.

@@ -16,6 +16,7 @@ export function unsettledIn(transcript: string): string[] {
 const lineLimit = 400
 
 /** `* Node secondary-node (2): OFFLINE` (or pending, standby, …), or the grouped form `OFFLINE: [ secondary-node ]`. */
-const nodeAway = /^(?:\* )?(?:Node \S+(?: \(\d+\))?: (?!online\b)\S.*|OFFLINE: \[ .+ \])$/
+const nodeAway =
+  /^(?:\* )?(?:Node \S+(?: \(\d+\))?: (?:offline|unclean|pending|standby|maintenance)\b.*|OFFLINE: \[ .+ \])$/i
 /** `* db (ocf:haywire:ssm-db): Promoting secondary-node` */
-const underWay = /^(?:\* )?\S+ \(\S+:\S+\): (?:Starting|Stopping|Promoting|Demoting|Migrating)\b/
+const underWay = /^(?:\* )?\S+ \(\S+:\S+\): (?:Starting|Stopping|Promoting|Demoting|Migrating)\b/i

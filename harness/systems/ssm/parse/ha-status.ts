@@ -96,7 +96,7 @@ const laterError = 'Error: error running crm_mon, is pacemaker running?'
 function readStopped(reader: ConsoleTranscript): boolean {
   if (reader.takes('Error: cluster is not currently running on this node')) return true
   if (!reader.takes(laterError)) return false
-  while (reader.next?.indented && reader.match(/^crm_mon: /));
+  while (reader.next?.indented && reader.match(/^(?:crm_mon|error): /));
   // Cluster status after this error would contradict it.
   if (reader.next && reader.next.text !== 'Database Replication Status:')
     reader.reject(`expected a heading of ha_status, not ${quoted(laterError)}`)
@@ -156,6 +156,15 @@ function readFailedActions(reader: ConsoleTranscript): FailedAction[] {
     actions.push({ operation, node, reason, rc: Number(rc) })
   } while (reader.next?.text.startsWith('*'))
   return actions
+}
+
+/** The action that a line begins with, in either form, whatever follows it. */
+export function failedActionIn(line: string): FailedAction | undefined {
+  const sentence = failedActionSentence.exec(line)
+  if (sentence) return actionIn(sentence)
+  const [, operation, node = '', reason = '', rc] =
+    /^\W*(unknown operation|\S+) on (\S+) '([^']*)' \((-?\d+)\)/i.exec(line) ?? []
+  return operation === undefined ? undefined : { operation, node, reason, rc: Number(rc) }
 }
 
 // pacemaker since 2.1.2, without `--full`:
@@ -253,12 +262,17 @@ function readStandby(reader: ConsoleTranscript): Standby {
 }
 
 function lagIn(reader: ConsoleTranscript, text: string): Lag {
+  const lag = lagOf(text)
+  return lag === undefined
+    ? reader.reject(`a lag of ${JSON.stringify(text)} is neither a byte count nor a duration`)
+    : lag
+}
+
+/** Undefined if the cell is neither empty, a byte count nor a duration. */
+export function lagOf(text: string): Lag | undefined {
   if (text === '' || text === 'NULL') return null
   if (interval.test(text)) return text
-  const value = Number(text)
-  if (!/^\d+$/.test(text) || !Number.isSafeInteger(value))
-    reader.reject(`a lag of ${JSON.stringify(text)} is neither a byte count nor a duration`)
-  return value
+  return /^\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : undefined
 }
 
 /** As psql prints it: `00:00:00.001873`, `1 day 02:03:04` */

@@ -1,6 +1,7 @@
 // Polls `ha_status` on a node's console.
 import type { Access } from '../../../access.ts'
-import { parseHaStatus } from '../parse/ha-status.ts'
+import { SsmConsole } from '../access/console.ts'
+import { marked } from '../facts/values.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 
 const periodMs = 5000
@@ -13,10 +14,7 @@ export function watchConsole(access: Access, node: string, sampling: Sampling): 
   sampleEvery(
     periodMs,
     { probe: 'console', node },
-    async signal => {
-      const { stdout, stderr } = await access.console(node).run('ha_status', { signal, timeoutMs: limitMs })
-      return parseHaStatus(stdout + stderr)
-    },
+    async signal => marked((await new SsmConsole(access).haStatus(node, signal, limitMs)).status),
     sampling,
     whileFailingMs,
   )

@@ -2,6 +2,8 @@
 import { AccessError } from '../../../access.ts'
 import type { HaPage } from '../access/pages/high-availability.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { marked } from '../facts/values.ts'
 
 const periodMs = 2000
 
@@ -13,11 +15,12 @@ export function watchGui(gui: { glanceAtHaPage(signal: AbortSignal): Promise<HaP
   sampleEvery(
     periodMs,
     { probe: 'gui', from: 'harness' },
-    signal => gui.glanceAtHaPage(signal).catch(notTheProduct),
+    signal => gui.glanceAtHaPage(signal).then(marked, notTheProduct),
     sampling,
   )
 }
 
 function notTheProduct(error: unknown): never {
+  if (error instanceof Unreadable) throw new Error(error.message, { cause: error })
   throw error instanceof AccessError ? new Error(`no browser: ${error.message}`, { cause: error }) : error
 }

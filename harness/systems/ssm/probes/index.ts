@@ -11,7 +11,7 @@ export function slowProbes(target: SsmTarget): SlowProbe<SsmTarget>[] {
   const gui: SlowProbe<SsmTarget> = {
     probe: 'gui',
     awaited: true,
-    start: ({ browser, looking: sampling }) => watchGui(new SsmGui(target, browser), sampling),
+    start: ({ access, browser, looking: sampling }) => watchGui(new SsmGui(target, browser, 1, access), sampling),
   }
   return [
     ...(readsGui(target) ? [gui] : []),

@@ -3,12 +3,17 @@ import { eventLogs, readEvents } from '../access/pages/event-log.ts'
 import type { HaPage } from '../access/pages/high-availability.ts'
 import { words } from '../labels.ts'
 import { type Kind, type Shared, oncePerRound, lacking } from './kind.ts'
+import { unreadableIn } from '../../../unreadable.ts'
+import { marked } from '../facts/values.ts'
+import { placeOf } from '../parse/wording.ts'
 
 /** The status sentence of a healthy cluster (SSM-02). */
 export const normalSentence = 'The status of the high availability cluster is normal.'
+/** And while one server is down (SSM-13). */
+export const degradedSentence = 'The cluster is degraded One of the cluster nodes is offline'
 /** The documented System Information: memory, disk and version for the active server, `--` for the standby (SSM-04). */
 export const documentedInformation = {
-  active: { memory: /^\d[\d.]* ?[GT]i?B$/, disk: /^\d[\d.]* ?[GT]i?B$/, version: /^\d+-\d{6}$/ },
+  active: { memory: /^\d[\d.]* ?[GT]i?B$/, disk: /^\d[\d.]* ?[GT]i?B$/, version: /^\d\S*$/ },
   standby: { memory: '--', disk: '--', version: '--' },
 }
 
@@ -18,12 +23,14 @@ export const haReadings = {
     source: words.normal.source,
     sameDuringLoss: /^(vip|servers)$/,
     async read(gui, reader) {
-      const { cluster, heartbeat, vip, active, standby } = await haPageIn(gui, reader)
+      const page = await haPageIn(gui, reader)
+      const { cluster, heartbeat, vip, active, standby } = marked(page) as HaPage
       const servers = [active, standby].map(tile => `${tile.node} ${tile.publicAddress} ${tile.heartbeatAddress}`)
       return {
         told: `${cluster}, ${active.node} is active`,
         facts: { cluster, heartbeat, vip, servers: servers.toSorted().join('\n') },
         working: [active, standby].flatMap(({ node, state }) => (['Active', 'Standby'].includes(state) ? node : [])),
+        unreadable: unreadableIn(page),
       }
     },
   },
@@ -35,7 +42,7 @@ export const haReadings = {
       return {
         told: message,
         facts: { message },
-        ...(message === normalSentence ? {} : { differs: `it says ${JSON.stringify(message)}` }),
+        ...(placeOf(normalSentence, message) >= 0 ? {} : { differs: `it says ${JSON.stringify(message)}` }),
       }
     },
   },

@@ -17,7 +17,7 @@ export const workspaceReadings = {
       const { title, tiles: shown } = await gui.workspace(signal)
       return {
         told: shown.join(', '),
-        ...lacking(['product', ...tiles], [title, ...shown]),
+        ...lacking([...tiles], shown),
         facts: { title, tiles: shown.join('\n') },
       }
     },

@@ -27,5 +27,5 @@ export function readNetworkPage(seen: Seen, wording: SsmWording = usual): Networ
 
 /** `ens192 Connected` */
 function on(text: string, state: readonly string[]): string | undefined {
-  return new RegExp(String.raw`(\S+) ${patternOf(state)}\b`).exec(text)?.[1]
+  return new RegExp(String.raw`(\S+?):? ${patternOf(state)}\b(?! Users)`, 'i').exec(text)?.[1]
 }

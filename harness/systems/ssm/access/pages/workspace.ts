@@ -1,8 +1,10 @@
 // The admin workspace: the product's name and its tiles.
 import type { Seen } from '../../../../access/browser/page-query.ts'
 import { anyOf, usual, type SsmWord, type SsmWording } from '../../labels.ts'
+import { placeOf } from '../../parse/wording.ts'
 
 export interface WorkspacePage {
+  /** Empty if the product has another name. */
   title: string
   /** The labels of all tiles, including inactive ones. */
   tiles: string[]
@@ -32,8 +34,8 @@ export function isWorkspace(seen: Seen, wording: SsmWording = usual): boolean {
 /** Returns the page in the documented wording; undefined for another page. */
 export function readWorkspace(seen: Seen, wording: SsmWording = usual): WorkspacePage | undefined {
   if (!isWorkspace(seen, wording)) return undefined
-  const title = seen.phrases.flatMap(({ text }) => anyOf(wording.product).exec(text)?.[0] ?? [])[0]
-  return { title: title ?? '', tiles: tilesOn(seen, wording) }
+  const isNamed = seen.phrases.some(({ text }) => wording.product.some(name => placeOf(name, text) >= 0))
+  return { title: isNamed ? usual.product[0] : '', tiles: tilesOn(seen, wording) }
 }
 
 function tilesOn(seen: Seen, wording: SsmWording): string[] {
