@@ -234,6 +234,7 @@ const mayNameProducts: Record<string, string> = {
   'harness/history/schema/product-samples.ts': 'describes their stored samples',
   'harness/history/schema/role-samples.ts': 'describes their stored flight records',
   'harness/history/schema/run.ts': 'a released field of a history: vip',
+  'harness/checks/primary/vip-announcement.ts': 'a released id of a check: vip-announced-after-takeover',
 }
 
 test('no product is named outside its own folders', () => {

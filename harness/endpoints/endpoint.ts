@@ -123,6 +123,17 @@ export function requestProbeOf({ name, http, exchange }: Endpoint): string | und
   return exchange && `${name}-${exchange.over === 'tcp' ? 'reply' : exchange.over}`
 }
 
+/** Whether its address belongs to no single node. */
+export function isMoving({ node, anyOf }: Endpoint): boolean {
+  return node === undefined && !anyOf
+}
+
+/** The first endpoint on each moving address. */
+export function movingAddressesOf(endpoints: Endpoint[]): Endpoint[] {
+  const moving = endpoints.filter(isMoving)
+  return moving.filter(({ host }, index) => moving.findIndex(other => other.host === host) === index)
+}
+
 /** Whether it has the probe `NAME-tcp`. */
 export function takesConnections({ exchange }: Pick<Endpoint, 'exchange'>): boolean {
   return (exchange?.over ?? 'tcp') === 'tcp'

@@ -3,7 +3,7 @@
 import { isIPv4 } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, StreamHandle } from '../access.ts'
-import { takesConnections, type Endpoint } from '../endpoints/endpoint.ts'
+import { isMoving, movingAddressesOf, takesConnections, type Endpoint } from '../endpoints/endpoint.ts'
 import { sinceStart } from '../time/clock.ts'
 import { best, offsetFrom, sharedClock, type ClockOffset } from './clock-offset.ts'
 import type { Sampling } from './sampling.ts'
@@ -17,12 +17,12 @@ const askClockMs = 2000
 const clockAnswers = 15
 
 /** One line of a probe script's output. */
-type Line = { ns: number } & ({ clock: string } | Omit<Sample, 't'>)
+export type Line = { ns: number } & ({ clock: string } | Omit<Sample, 't'>)
 
 /** Probes until the signal aborts. Does nothing if the target has no client machine. */
 export function watchFromClient(access: Access, endpoints: Endpoint[], sampling: Sampling): void {
   const { client, nodes } = access.target
-  const moving = endpoints.filter(({ node, anyOf }) => node === undefined && !anyOf)
+  const moving = endpoints.filter(isMoving)
   if (!client || moving.length === 0) return
   const watched = moving.flatMap(forClientMachine)
   if (watched.length > 0) void keepWatching(access, 'door-watch.py', { doors: watched }, sampling)
@@ -30,10 +30,7 @@ export function watchFromClient(access: Access, endpoints: Endpoint[], sampling:
     nodes.flatMap(({ name, addresses }) => (addresses.public ? [[addresses.public, name]] : [])),
   )
   // ARP exists only for IPv4.
-  const owned = moving.filter(
-    ({ host }, index) => isIPv4(host) && moving.findIndex(other => other.host === host) === index,
-  )
-  for (const { name, host } of owned)
+  for (const { name, host } of movingAddressesOf(endpoints).filter(({ host }) => isIPv4(host)))
     void keepWatching(access, 'owner-watch.py', { name, address: host, own: client.address, nodes: names }, sampling)
 }
 

@@ -40,11 +40,11 @@ export interface Claim {
   /** the node's name where the MAC is a node's, else the MAC */
   owner: string
   known: boolean
-  /** an ARP reply, a broadcast announcement, or an announcement to the client only */
+  /** an ARP reply, a broadcast announcement, an announcement to the client only, or a broadcast for another address */
   kind: (typeof claimKinds)[number]
 }
 
-const claimKinds = ['reply', 'gratuitous', 'unicast'] as const
+const claimKinds = ['reply', 'gratuitous', 'unicast', 'request'] as const
 
 /** An ARP frame in which a machine claims the endpoint's address. */
 export function readClaim(value: unknown): Claim | undefined {

@@ -60,14 +60,23 @@ const arp = z
   .strictObject({
     ...timedSample,
     probe: z.string().regex(/^[a-z][a-z0-9-]*-arp$/),
-    value: z.object({ mac: z.string(), node: z.string().nullable(), kind: z.enum(['reply', 'gratuitous', 'unicast']) }),
+    value: z.object({
+      mac: z.string(),
+      node: z.string().nullable(),
+      kind: z
+        .enum(['reply', 'gratuitous', 'unicast', 'request'])
+        .describe('`request`: a broadcast from this address that asks for another.'),
+      broadcasts: z.boolean().optional().describe('Whether any broadcast of a node has been captured so far.'),
+    }),
     node: z.string().optional(),
     from,
   })
   .describe(
     "An ARP frame that claims an endpoint's address. The error `unanswered` means that a request got no " +
-      'reply within 1 s.',
+      'reply within 1 s. An error from the test host says why it does not capture ARP.',
   )
+
+export type ArpFrame = z.infer<typeof arp>['value']
 
 const serviceClock = z
   .strictObject({

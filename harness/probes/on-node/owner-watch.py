@@ -4,6 +4,7 @@
 # Beside that it pings the address as two clients would: one that has had it in its ARP cache for long, and learns of a new owner from announcements
 # alone (a router keeps its entries for hours: RFC 826 lets it), and one that asks anew each time. Both send to the MAC they know, past this machine's own cache.
 # It comes over SSH and runs until its standard input ends; nothing is kept on this machine.
+# With the option `onRequest` it only listens, and asks once for each line `ask` or `ask-nodes` of its input.
 
 import json
 import os
@@ -157,13 +158,24 @@ class Watch:
     def __init__(self, name, own, address, nodes):
         self.name, self.own, self.address = name, own, address
         self.nodes = nodes  # address → name
-        self.owners = {}  # MAC → name
+        self.owners = {}  # MAC → names; a router with proxy ARP answers for several nodes
+        self.broadcasts = False  # whether a node's broadcast has come through
         self.socket = socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(ETH_P_ARP))
         self.socket.bind((interface_of(own), ETH_P_ARP))
-        self.mac = self.socket.getsockname()[4]
         self.pings = Pings(lambda to, identity, sequence: self.socket.send(echo(to, self.mac, self.own, self.address, identity, sequence)), self.say)
         self.asked = 0  # since when nobody has answered
         self.commands = b''
+
+    @property
+    def mac(self):
+        """A bridge's MAC may change when a container leaves it."""
+        return self.socket.getsockname()[4]
+
+    def run_on_request(self):
+        os.set_blocking(0, False)
+        self.pings.learn = lambda kind, mac, now: None
+        while self.listen(time.monotonic_ns() + ASK_NODES_NS):
+            pass
 
     def run(self):
         os.set_blocking(0, False)
@@ -222,20 +234,36 @@ class Watch:
             return False
         *lines, self.commands = (self.commands + more).split(b'\n')
         for line in lines:
-            self.say({'ns': time.monotonic_ns(), 'clock': line.decode().partition(' ')[2]})
+            if line == b'ask':
+                self.ask(self.address)
+            elif line == b'ask-nodes':
+                self.ask(*self.nodes)
+            else:
+                self.say({'ns': time.monotonic_ns(), 'clock': line.decode().partition(' ')[2]})
         return True
 
     def hear(self, frame, now):
         parsed = parse(frame)
         if parsed and parsed[2] in self.nodes:
-            self.owners[parsed[1]] = self.nodes[parsed[2]]
+            self.owners.setdefault(parsed[1], set()).add(self.nodes[parsed[2]])
+        to_all = parsed and frame[:6] == BROADCAST
+        if to_all and self.node_of(parsed[1]):
+            self.broadcasts = True
         claimed = claim(frame, self.address)
         if claimed:
             kind, mac = claimed
             if kind == 'reply':
                 self.asked = 0
             self.pings.learn(kind, mac, now)
-            self.say({'ns': now, 'value': {'mac': text(mac), 'node': self.owners.get(mac), 'kind': kind}})
+        elif to_all and parsed[2] == self.address:
+            kind, mac = 'request', parsed[1]
+        else:
+            return
+        self.say({'ns': now, 'value': {'mac': text(mac), 'node': self.node_of(mac), 'kind': kind, 'broadcasts': self.broadcasts}})
+
+    def node_of(self, mac):
+        names = self.owners.get(mac, ())
+        return next(iter(names)) if len(names) == 1 else None
 
     def say(self, line):
         os.write(1, (json.dumps({**line, 'probe': f"{self.name}-{line.get('probe', 'arp')}"}, separators=(',', ':')) + '\n').encode())
@@ -244,6 +272,10 @@ class Watch:
 if __name__ == '__main__':
     options = json.loads(sys.argv[1])
     try:
-        Watch(options['name'], options['own'], options['address'], options['nodes']).run()
+        watch = Watch(options['name'], options['own'], options['address'], options['nodes'])
+        if options.get('onRequest'):
+            watch.run_on_request()
+        else:
+            watch.run()
     except BrokenPipeError:  # nobody reads any more
         pass

@@ -11,6 +11,7 @@ import { replication } from './replication/index.ts'
 import { topology } from './topology/index.ts'
 import { connections } from './connections/index.ts'
 import { appliances } from './appliances/index.ts'
+import { vips } from './vips/index.ts'
 import { devices } from './operations/devices.ts'
 
 export const features: Feature[] = [
@@ -26,6 +27,7 @@ export const features: Feature[] = [
   operations,
   devices,
   connections,
+  vips,
 ]
 
 /** One object with the entries that each feature gives. */

@@ -84,7 +84,7 @@ test('every check is used by a scenario, except those that add themselves', () =
           !all.some(scenario => scenario.system === system && scenario.promises.includes(name)),
       ),
     ),
-  ).toEqual(['commands-can-fail'])
+  ).toEqual(['vip-announced-after-takeover', 'commands-can-fail'])
 })
 
 test.each(

@@ -11,6 +11,7 @@ import { unlessMajorityRemained } from '../quorum/majority-remained.ts'
 import { withoutQuorum } from '../quorum/outages.ts'
 import { forEachService } from '../topology/each-service.ts'
 import { readBackBy } from '../records.ts'
+import { rivalAnswersIn } from '../vips/rival-answers.ts'
 import { records } from '../writes.ts'
 import { byMajority, endpoints, endpointsIn } from './endpoints.ts'
 import { actingPrimaries, answerers, answersOf, primaries, wordProbe } from './readings.ts'
@@ -50,7 +51,7 @@ const general = generalChecks({
     applies: view => ['flight', wordProbe].some(probe => evidenceOf(view).samples.has(probe)),
     claimed: view => [{ what: 'both reported being primary', skewMs: clockSkew(view), ...primaries(view) }],
     writes: records,
-    seen: view => [{ what: 'both answered clients in turn', deeds: answerers(view) }],
+    seen: view => [{ what: 'both answered clients in turn', deeds: answerers(view) }, ...rivalAnswersIn(view)],
     adapt: check => ({
       ...ofThePrimary(check),
       // `leaderOverlap` excuses a deposed leader once it has stepped down.

@@ -89,8 +89,11 @@ export const vipAnswersOf = memoized((view): (Readings<EndpointAnswer> & { from:
   })),
 )
 
-/** The ARP claims for the VIP on the public network. */
-export const vipClaimsOf = memoized((view): Readings<Claim> => readingsOf(view, { probe: 'vip-arp' }, readClaim))
+/** The ARP claims for the VIP on the public network. SSM announces by gratuitous ARP, so a request is none. */
+export const vipClaimsOf = memoized((view): Readings<Claim> => {
+  const { readings, odd } = readingsOf(view, { probe: 'vip-arp' }, readClaim)
+  return { readings: readings.filter(({ value }) => value?.kind !== 'request'), odd }
+})
 
 export interface Flight {
   vip: boolean

@@ -3,14 +3,13 @@
 import type { Tolerance } from '../../../tolerance.ts'
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import { sayMs } from '../../../time/duration.ts'
-import { evidenceOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
-import { faultsOf, describeFault, sinceFault } from '../../../checks/analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from '../../../checks/analysis/findings.ts'
+import { evidenceOf } from '../../../checks/analysis/evidence.ts'
+import { faultsOf, sinceFault } from '../../../checks/analysis/faults.ts'
+import { conclude, finding } from '../../../checks/analysis/findings.ts'
 import { spansOf, takeoversIn, type Takeover } from '../../../checks/analysis/roles.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
-import { atTime, limitOf, fromTo, missingLimit, type AppliedLimit } from '../../../checks/analysis/format.ts'
-import type { Claim } from '../../../checks/analysis/answers.ts'
-import { gapsIn } from '../../../checks/analysis/windows.ts'
+import { atTime, limitOf, missingLimit, type AppliedLimit } from '../../../checks/analysis/format.ts'
+import { announcementOf, vipAnnouncement, type Announcement } from '../../../checks/primary/vip-announcement.ts'
 import { gapMs, vipClaimsOf, vipOwners } from './readings.ts'
 import { losesThePrimary } from '../../../scenario/disruption.ts'
 
@@ -27,14 +26,11 @@ const withTheTakeover: Tolerance = {
 }
 
 export const vipAnnouncedAfterTakeover: Check = {
-  name: 'vip-announced-after-takeover',
-  title: 'VIP announced after failover',
-  topic: 'address announcement',
+  ...vipAnnouncement,
   judges: facts => losesThePrimary(facts) && !facts.duringUpgrade,
   statement:
     'After a takeover, the new active server broadcasts a gratuitous ARP for the VIP within the outage limit, and ' +
     'the old one sends no more ARP frames for it.',
-  bounds: ['outageMs'],
   tolerances: [withTheTakeover],
   needs: ['client'],
   applies: view =>
@@ -47,10 +43,7 @@ export const vipAnnouncedAfterTakeover: Check = {
     const { held, limitMs, missing } = vipOwners(view)
     const { readings, odd: invalid } = vipClaimsOf(view)
     const takeovers = takeoversIn(spansOf(held, limitMs))
-    const judged = takeovers.map((takeover, index) => ({
-      takeover,
-      ...announcement(view, takeover, takeovers[index + 1], readings, limit, clockSkew(view)),
-    }))
+    const judged = takeovers.map((takeover, index) => announcement(view, takeover, takeovers[index + 1], limit))
     return conclude({
       tolerated: [judged.some(({ afterLimit }) => afterLimit) && withTheTakeover],
       broken: judged.flatMap(({ broken }) => broken),
@@ -61,18 +54,12 @@ export const vipAnnouncedAfterTakeover: Check = {
         ...(takeovers.length === 0
           ? [finding('the flight records show that the VIP never moved, so there was nothing to announce')]
           : []),
-        ...(readings.length === 0 ? [] : judged.flatMap(({ unheard }) => unheard)),
+        ...(readings.length === 0 ? [] : judged.flatMap(one => one.missing)),
       ],
       seen: () =>
         finding(
-          judged
-            .map(
-              ({ takeover: { to }, announced }) =>
-                `${to.node} announced the VIP ${atTime(announced?.t ?? 0)}, ` +
-                `${sayMs(Math.max(0, (announced?.t ?? 0) - to.first.t))} after taking it`,
-            )
-            .join('; ') + '; the old owner sent no frame afterwards',
-          ...judged.flatMap(({ announced }) => announced?.t ?? []),
+          `${judged.map(({ seen }) => seen).join('; ')}; the old owner sent no frame afterwards`,
+          ...judged.flatMap(({ frame }) => frame?.t ?? []),
         ),
     })
   },
@@ -82,96 +69,43 @@ function announcement(
   view: ScenarioView,
   { from, to, until }: Takeover,
   next: Takeover | undefined,
-  readings: ProbeReading<Claim>[],
   limit: AppliedLimit,
-  skewMs: number,
-): { announced: ProbeReading<Claim> | undefined; broken: Finding[]; unheard: Finding[]; afterLimit?: boolean } {
-  const fault = faultsOf(view).findLast(({ began }) => began <= to.first.t)
-  const earliest = Math.min(to.notYet?.t ?? to.first.t, to.first.t) - recordLagMs - skewMs
-  const deadline = Math.max((fault?.began ?? 0) + limit.limit, to.first.end + atOnceMs)
-  const announced = readings.find(
-    ({ t, value }) => t >= earliest && t < until && value?.kind === 'gratuitous' && value.owner === to.node,
+): Announcement & { seen?: string; afterLimit?: boolean } {
+  const { readings } = vipClaimsOf(view)
+  const slackMs = recordLagMs + clockSkew(view)
+  const began = faultsOf(view).findLast(fault => fault.began <= to.first.t)?.began
+  const limitEnds = (began ?? 0) + limit.limit
+  const due = { by: Math.max(limitEnds, to.first.end + atOnceMs), from: began ?? to.first.t, limit }
+  const earliest = Math.min(to.notYet?.t ?? to.first.t, to.first.t) - slackMs
+  const found = announcementOf(
+    view,
+    { node: to.node, t: to.first.t, did: 'took the VIP', earliest, until, due },
+    { called: 'the VIP', readings, gapMs: gapMs['vip-arp'] },
   )
-  // A frame from an unknown MAC address could be from either server.
-  const nameless = readings.some(
-    ({ t, value }) => t >= earliest && t <= deadline && value?.kind === 'gratuitous' && !value.known,
-  )
-  const gaps = gapsIn(readings, { from: earliest, to: Math.min(deadline, evidenceOf(view).last) }, gapMs['vip-arp'])
-  const since = fault ? `after ${describeFault(fault)} (${sinceFault(view, to.first.t)})` : sinceFault(view, to.first.t)
-  // An incomplete history may end before the announcement.
-  const unfinished =
-    view.end === undefined && evidenceOf(view).last < deadline
-      ? [
-          finding(
-            `the history ends too early to show whether ${to.node} announced the VIP by ${atTime(deadline).slice(3)}`,
-            to.first.t,
-          ),
-        ]
-      : []
-  const unheard = [
-    ...unfinished,
-    ...gaps.map(gap =>
-      finding(
-        `ARP was not captured ${fromTo(gap.from, gap.to)}, when ${to.node} took the VIP ${since}`,
-        gap.from,
-        gap.to,
-      ),
-    ),
-  ]
-  if (!announced) {
-    if (unheard.length > 0) return { announced, broken: [], unheard }
-    if (nameless)
-      return {
-        announced,
-        broken: [],
-        unheard: [
-          finding(`the VIP was announced after ${to.node} took it, but from an unknown MAC address`, to.first.t),
-        ],
-      }
-    const unicast = readings.find(
-      ({ t, value }) => t >= earliest && t < until && value?.kind === 'unicast' && value.owner === to.node,
-    )
-    return {
-      announced,
-      broken: [
-        finding(
-          `expected a broadcast gratuitous ARP from ${to.node} within ${limit.said}; ` +
-            `${unicast ? `only a unicast reached the client, ${atTime(unicast.t)},` : 'none was captured'} ` +
-            `after it took the VIP ${atTime(to.first.t)}, ${since}`,
-          to.first.t,
-        ),
-      ],
-      unheard,
-    }
-  }
-  const broken: Finding[] = []
-  if (announced.t > deadline) {
-    const late = finding(
-      `expected a gratuitous ARP from ${to.node} within ${limit.said}; the first came ${atTime(announced.t)}, ` +
-        `${sayMs(announced.t - (fault?.began ?? to.first.t))} ${since}`,
-      to.first.t,
-      announced.t,
-    )
-    broken.push(tooLate({ byMs: announced.t - deadline, from: to.first.t, to: announced.t }, late))
-  }
+  if (!found.frame) return found
+  const announced = found.frame.t
   // The old owner's frames are valid again from when it may have retaken the VIP: after the last sample that shows it
   // had not. On a busy host that can be several periods before the first sample that shows it had.
-  const own = Math.min(until, next?.to.notYet?.t ?? until) - recordLagMs - skewMs
-  const stale = readings.filter(({ t, value }) => t > announced.t + skewMs && t < own && value?.owner === from.node)
-  const [first] = stale
-  if (first)
-    broken.push(
+  const own = Math.min(until, next?.to.notYet?.t ?? until) - slackMs
+  const stale = readings.filter(
+    ({ t, value }) => t > announced + clockSkew(view) && t < own && value?.owner === from.node,
+  )
+  const rivals = stale
+    .slice(0, 1)
+    .map(first =>
       finding(
-        `expected no frame for the VIP from ${from.node} after ${to.node} announced it ${atTime(announced.t)}; ` +
+        `expected no frame for the VIP from ${from.node} after ${to.node} announced it ${atTime(announced)}; ` +
           `${stale.length} came, the first ${atTime(first.t)} (${sinceFault(view, first.t)})`,
-        announced.t,
+        announced,
         first.t,
       ),
     )
   return {
-    announced,
-    broken,
-    unheard,
-    afterLimit: announced.t <= deadline && announced.t > (fault?.began ?? 0) + limit.limit,
+    ...found,
+    broken: [...found.broken, ...rivals],
+    seen:
+      `${to.node} announced the VIP ${atTime(announced)}, ` +
+      `${sayMs(Math.max(0, announced - to.first.t))} after taking it`,
+    afterLimit: announced <= due.by && announced > limitEnds,
   }
 }

@@ -15,8 +15,13 @@ runs:
     scenario: any/primary-partitioned
     verdict: failed
     failing: [no-split-brain, demotion-before-takeover]
-    reason: VRRP has no quorum. The backup hears no advertisements and takes the address, while the master keeps it.
-    source: https://www.rfc-editor.org/rfc/rfc3768#section-6.4
+    mayFail: [vip-announced-after-takeover]
+    reason: >-
+      VRRP has no quorum. The backup hears no advertisements and takes the address, while the master keeps it. If the
+      backup hears the master first after the heal, the master sends no gratuitous ARP.
+    source:
+      - https://www.rfc-editor.org/rfc/rfc3768#section-6.4
+      - https://github.com/acassen/keepalived/issues/160
 health:
   service: keepalived-2
   process: keepalived

@@ -18,13 +18,15 @@ runs:
     scenario: any/primary-partitioned
     verdict: failed
     failing: [no-split-brain, demotion-before-takeover]
-    mayFail: [no-data-loss]
+    mayFail: [no-data-loss, vip-announced-after-takeover]
     reason: >-
       Neither VRRP nor replication has a quorum, so both servers have the address and commit. Each gets the other's
-      writes only once it has reconnected.
+      writes only once it has reconnected. If the backup hears the master first after the heal, the master sends no
+      gratuitous ARP.
     source:
       - https://www.rfc-editor.org/rfc/rfc3768#section-6.4
       - https://mariadb.com/kb/en/replication-overview/#ring-replication
+      - https://github.com/acassen/keepalived/issues/160
 health:
   service: mariadb-2
   process: mariadbd
