@@ -208,6 +208,11 @@ export function plain(text: string): string {
     .replace(halfCharacters, '\uFFFD')
 }
 
+/** For JSON, whose own escapes leave out some characters that a terminal interprets. */
+export function withControlsEscaped(json: string): string {
+  return json.replace(controls, control => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`)
+}
+
 /** Like `plain`, on one line: for titles, table cells and status lines. */
 export function oneLine(text: string): string {
   return plain(text).replace(/\s+/g, ' ').trim()

@@ -20,8 +20,8 @@ export const sizeLimitBytes = 512 * 1024
 export const quotingAdvice = "put it in quotes ('…'), or on the next line after `|`"
 
 /** Never reads past the size limit, so a huge file or an endless pipe is refused at once. Throws ExitError 2. */
-export function readLimited(path: string): Uint8Array {
-  const buffer = Buffer.alloc(sizeLimitBytes + 1)
+export function readLimited(path: string, limitBytes: number = sizeLimitBytes): Uint8Array {
+  const buffer = Buffer.alloc(limitBytes + 1)
   let length = 0
   try {
     using cleanup = new DisposableStack()
@@ -31,11 +31,9 @@ export function readLimited(path: string): Uint8Array {
   } catch (cause) {
     throw new ExitError(exitCodes.usage, `${path} cannot be read: ${(cause as Error).message}`, { cause })
   }
-  if (length > sizeLimitBytes)
-    throw new ExitError(
-      exitCodes.usage,
-      `${path} is larger than the limit of ${sizeLimitBytes / 1024} KiB. Is it the right file?`,
-    )
+  const limit = limitBytes < 2 ** 20 ? `${limitBytes / 1024} KiB` : `${limitBytes / 2 ** 20} MiB`
+  if (length > limitBytes)
+    throw new ExitError(exitCodes.usage, `${path} is larger than the limit of ${limit}. Is it the right file?`)
   return buffer.subarray(0, length)
 }
 

@@ -4,6 +4,7 @@ import type { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { NoteTaker } from '../../harness/scenario/steps/notes.ts'
 import { targetReadings } from '../../harness/systems/index.ts'
 import type { ReadingResult, Reading } from '../../harness/systems/contract/reading.ts'
+import { tapedReading } from '../../harness/systems/shared/taped-reading.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { aborted, limited } from '../../harness/time/deadline.ts'
 import { Unreadable, unreadOf, type Unread } from '../../harness/unreadable.ts'
@@ -49,7 +50,7 @@ export async function readAll(
   target: Target,
   { access, browser, signal, only = () => true, found = () => undefined, keepsOutput }: ReadOptions,
 ): Promise<ReadingFound[]> {
-  const readings = targetReadings(target).filter(only)
+  const readings = targetReadings(target).filter(only).map(tapedReading)
   const round = {}
   const read = async (reading: Reading): Promise<ReadingFound> => {
     using limit = limited(limitMs, signal)

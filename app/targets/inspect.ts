@@ -12,6 +12,7 @@ import { aborted, limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import { currentPath } from '../input/renamed.ts'
 import { whileWaiting } from '../../reports/terminal/waiting.ts'
+import { tapedTest } from './saved-check/taped-tests.ts'
 import { targetAliases } from './target-file.ts'
 import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-root.ts'
@@ -35,6 +36,8 @@ export interface TargetFinding {
     | `${string}.${string}`
   node?: string
   works: boolean
+  /** a replay lacks an answer that it needs, so it is not known to work or to fail */
+  notRecorded?: true
   /** what was seen, or why it does not work */
   told: string
   /** the tools on the node that Haywire can use */
@@ -80,17 +83,13 @@ async function runTests(
   const access = accessTo(target)
   const browser = new KeptBrowser()
   const { introduce, page } = systemOf(target).setup
-  const inspect = async (
-    subject: Pick<TargetFinding, 'what' | 'node'>,
-    see: (signal: AbortSignal) => Promise<Seen>,
-  ): Promise<TargetFinding> => {
-    running.add(findingName(subject))
+  const test = async (subject: Subject, see: Test['see']): Promise<TargetFinding> => {
     const limitMs = ofAccess.has(subject.what) ? limitsMs.access : limitsMs.commands
     using limit = limited(limitMs, signal)
     // The advice is for logins to nodes; power drivers give their own.
     const reason = subject.what === 'power' ? (error: unknown) => (error as Error).message : explainError
     // A browser that hangs while it starts ignores the abort signal.
-    const finding = await Promise.race([see(limit.signal), aborted(limit.signal)]).then(
+    return await Promise.race([see(limit.signal), aborted(limit.signal)]).then(
       seen => ({
         ...subject,
         works: true,
@@ -104,7 +103,12 @@ async function runTests(
         told: limit.expired ? `no answer within ${limitMs / 1000} s` : reason(error),
       }),
     )
-    running.delete(findingName(subject))
+  }
+  const inspect = async (subject: Subject, see: Test['see']): Promise<TargetFinding> => {
+    const name = findingName(subject)
+    running.add(name)
+    const finding = await tapedTest(subject, name, () => test(subject, see))
+    running.delete(name)
     found(finding)
     return finding
   }
@@ -136,7 +140,9 @@ async function runTests(
   }
 }
 
-interface Test extends Pick<TargetFinding, 'what' | 'node'> {
+type Subject = Pick<TargetFinding, 'what' | 'node'>
+
+interface Test extends Subject {
   see: (signal: AbortSignal) => Promise<Seen>
 }
 

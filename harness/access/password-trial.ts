@@ -13,6 +13,7 @@ import { readIfThere } from '../host/read-file.ts'
 import { stateDir } from '../host/state.ts'
 import type { SecretRef } from '../target/target.ts'
 import { readSecret } from './secrets.ts'
+import { isReplaying, tapedFact } from '../tape.ts'
 
 export interface Credentials {
   /** the kind of login and its user; nodes may share one account, and one count of failures */
@@ -71,6 +72,13 @@ export function deletePasswordTrials(): void {
 
 /** Resolves when it is this login's turn. Until some place has accepted a password, one rejection counts for all. */
 export async function passwordTrial(credentials: Credentials, signal?: AbortSignal): Promise<PasswordTrial> {
+  const trial = isReplaying() ? { ...noTrial, isFirst: true } : await turnFor(credentials, signal)
+  const question = { at: credentials.place, ask: `why the password of ${credentials.account} is held back` }
+  const refusal = tapedFact(question, () => trial.refusal)
+  return refusal === undefined ? trial : { ...noTrial, refusal }
+}
+
+async function turnFor(credentials: Credentials, signal?: AbortSignal): Promise<PasswordTrial> {
   const { here, anywhere } = namesOf(credentials)
   for (; !isAccepted(here); await pause(turnEveryMs)) {
     signal?.throwIfAborted()

@@ -4,6 +4,7 @@ import { gistOf } from '../text/gist.ts'
 import { killIfOrphaned } from './orphans.ts'
 import { startGroup } from './process-group.ts'
 import { limited } from '../time/deadline.ts'
+import { taped } from '../tape.ts'
 
 export interface CommandExit {
   /** the exit code; null if it was killed */
@@ -47,7 +48,16 @@ interface RunHereOptions extends CommandLimits {
 }
 
 /** Runs `command` with `sh`. Pass data in `env`, never in the command's text. A client gets no proxy. */
-export async function runHere(
+export function runHere(command: string, options: RunHereOptions): Promise<CommandExit> {
+  const variables = (): string[] =>
+    Object.entries(options.env).flatMap(([name, value]) => (name.startsWith('HAYWIRE_') ? `${name}=${value}` : []))
+  return taped(
+    () => ({ at: 'the test host', ask: [...variables(), command].join('\n'), dependsOn: ['onThisHost.env'] }),
+    () => spawnHere(command, options),
+  )
+}
+
+async function spawnHere(
   command: string,
   { env, folder, isClient, isAction, ...limits }: RunHereOptions,
 ): Promise<CommandExit> {

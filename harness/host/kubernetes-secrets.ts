@@ -2,6 +2,7 @@
 import { AccessError } from '../access.ts'
 import { ownKubeconfig } from './kubeconfig.ts'
 import { failedAs, kubectlSync, type KubectlAccess } from './kubectl.ts'
+import { isReplaying } from '../tape.ts'
 
 const reference = /^secret:([a-z\d][a-z\d.-]*)\/([\w.-]+)$/
 /** Operators keep these beside the password. Redacting a word such as `app` would make reports unreadable. */
@@ -12,7 +13,7 @@ const secrets = new Map<string, Record<string, string>>()
 /** The value that the text refers to, or else the text. Throws an AccessError if the Secret cannot be read. */
 export function withSecretRead(text: string, access: KubectlAccess | undefined): string {
   const [, name, key] = reference.exec(text) ?? []
-  if (!access || !name || !key) return text
+  if (!access || !name || !key || isReplaying()) return text
   const data = dataOf(name, access)
   const encoded = data[key]
   if (typeof encoded === 'string') return Buffer.from(encoded, 'base64').toString()

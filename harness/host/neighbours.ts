@@ -1,5 +1,6 @@
 // Finds the node that owns an address from the test host's ARP table, so that servers need not identify themselves.
 import { readFileSync } from 'node:fs'
+import { tapedFact } from '../tape.ts'
 
 /** The last known MAC address of each IP address. A powered-off node drops out of the ARP table. */
 const cardsSeen = new Map<string, string>()
@@ -8,7 +9,12 @@ const cardsSeen = new Map<string, string>()
  * The name of the node whose network card answers for `host`. `nodes` maps each node's own address to its name.
  * Undefined if the nodes are behind a router or reached over IPv6.
  */
-export function ownerOf(host: string, nodes: Record<string, string>, table = arpTable()): string | undefined {
+export function ownerOf(host: string, nodes: Record<string, string>, table?: string): string | undefined {
+  const question = { at: "the test host's ARP table", ask: `who answers for ${host}` }
+  return tapedFact(question, () => ownerIn(table ?? arpTable(), host, nodes))
+}
+
+function ownerIn(table: string, host: string, nodes: Record<string, string>): string | undefined {
   const cards = cardsIn(table)
   for (const address of Object.keys(nodes)) {
     const card = cards.get(address)

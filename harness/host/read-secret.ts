@@ -4,9 +4,14 @@ import { homedir } from 'node:os'
 import { AccessError } from '../access.ts'
 import type { SecretRef } from '../target/target.ts'
 import { decoded } from '../text/saved-text.ts'
+import { tapedSecret } from '../tape.ts'
 
 /** The secret's value, without the blank lines that editors add to a file. */
 export function readSecret(ref: SecretRef): string {
+  return tapedSecret(ref, () => valueOf(ref))
+}
+
+function valueOf(ref: SecretRef): string {
   const [, kind, place = ''] = /^(env|file):(.+)$/.exec(ref) ?? []
   if (kind === 'env') {
     const value = process.env[place]

@@ -13,6 +13,8 @@ import { giveUpAfter } from './schedule.ts'
 import { connectMs } from './tcp.ts'
 import { searchedText } from './expected-text.ts'
 import { affirms } from '../text/words.ts'
+import { httpQuestion, sessionsIn } from '../access/http/taped-request.ts'
+import { taped } from '../tape.ts'
 
 export interface Request {
   host: string
@@ -49,7 +51,21 @@ interface SendOptions {
 const bodyMax = { server: 64 * 1024, text: 1024 * 1024 }
 
 /** Network errors are results, not rejections. */
-export function send(
+export function send(request: Request, options: SendOptions): Promise<Response> {
+  const { secure, headers, expect } = request.http
+  const only = wantsAll(request.http) ? undefined : expect === undefined ? 'the status' : `the text ${expect}`
+  return taped(
+    () => ({ ...httpQuestion({ ...request, secure }), only }),
+    () => sendNow(request, options),
+    response => ({
+      answer: response,
+      isWhole: 'error' in response || (expect !== undefined && !response.body.includes(expect)),
+      secrets: sessionsIn({ headers, body: request.body }, 'error' in response ? undefined : response),
+    }),
+  )
+}
+
+function sendNow(
   request: Request,
   { agent, connectLimitMs = connectMs, limitMs, keep, signal, onConnect }: SendOptions,
 ): Promise<Response> {
@@ -107,8 +123,7 @@ function begin(
  * and `expect`. For any other response the text so far counts, and the rest is discarded.
  */
 function readBody(response: IncomingMessage, http: Request['http'], then: (text?: string) => void): void {
-  const { exact, server, expect = exact && '' } = http
-  const wantsAll = exact !== undefined || (server !== undefined && 'pattern' in server)
+  const { exact, expect = exact && '' } = http
   const most = expect === undefined ? bodyMax.server : bodyMax.text
   const mustBeComplete = expect !== undefined && Number(response.headers['content-length']) < most
   let text = ''
@@ -124,11 +139,15 @@ function readBody(response: IncomingMessage, http: Request['http'], then: (text?
   const take = (part: Buffer): void => {
     text += decoder.decode(part, { stream: true })
     if (mustBeComplete) return
-    if (text.length >= most || (!wantsAll && isEnough(expect ?? ''))) done()
+    if (text.length >= most || (!wantsAll(http) && isEnough(expect ?? ''))) done()
   }
   response.on('error', () => undefined)
-  if (expect === undefined && !wantsAll) return done()
+  if (expect === undefined && !wantsAll(http)) return done()
   response.on('data', take).once('close', done)
+}
+
+function wantsAll({ exact, server }: Request['http']): boolean {
+  return exact !== undefined || (server !== undefined && 'pattern' in server)
 }
 
 /** Servers declare ISO-8859-1 by default even for UTF-8, so only other character sets are believed. */

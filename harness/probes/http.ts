@@ -12,6 +12,7 @@ import { passwordTrial } from '../access/password-trial.ts'
 import { limited } from '../time/deadline.ts'
 import { hasExpectedBody } from './expected-text.ts'
 import { wrongValueIn } from './expected-values.ts'
+import { isReplaying } from '../tape.ts'
 
 /** More redirects than this are a loop. */
 const mostRedirects = 5
@@ -56,7 +57,7 @@ export function keptHttp(place: Place, request: EndpointHttp, timeoutMs: number)
 
 /** Sends one request on a new connection, and returns the last response with up to 1 MiB of its body. */
 export async function responseAt(place: Place, request: EndpointHttp, limitMs: number): Promise<Response> {
-  if (place.via) await routeThrough(place.via).ready()
+  if (place.via && !isReplaying()) await routeThrough(place.via).ready()
   const way = { agent: agentFor(place, request, { keepAlive: false }), limitMs, keep: false }
   let last: Response | undefined
   // With an expected text and a pattern, the body is read to its end.

@@ -1,5 +1,4 @@
 // Runs the command of a source, on a node or on this host, and returns what it printed.
-import { randomUUID } from 'node:crypto'
 import { AccessError, quote, type Access } from '../access.ts'
 import { bounded, boundedExtraMs } from '../bounded-command.ts'
 import { runHere } from '../host/commands.ts'
@@ -21,6 +20,7 @@ import { asAction, withActionTimeout } from '../running-actions.ts'
 import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
 import { hasComparison } from '../values/exact-read.ts'
+import { outputMark } from '../tape.ts'
 
 export interface ReadLimits extends Pick<Purpose, 'isAction' | 'lease' | 'isHeal' | 'hasProof'> {
   signal: AbortSignal
@@ -33,8 +33,7 @@ export async function readOnNode(
   access: Access,
   { signal, limitS, isAction, lease }: ReadLimits,
 ): Promise<Output> {
-  // Random, so that no output can be mistaken for it.
-  const mark = randomUUID()
+  const mark = outputMark()
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => `${name}=${quote(value)}`)
   const run = isAction ? `${asAction(withActionTimeout(command, limitS), lease)} </dev/null` : bounded(command, limitS)
   // Pipes, because the disk may be full. stdout and stderr stay apart, and each is limited.

@@ -25,6 +25,8 @@ import { displayIds } from '../history/stored-ids.ts'
 import { withSources } from '../sources/with-sources.ts'
 import { stepChangeKind, type Recovery } from './shared/source-steps/step-change.ts'
 import { rebootKindWith } from '../faults/node/reboot.ts'
+import { tapedAccess } from '../access/taped-access.ts'
+import { currentTape } from '../tape.ts'
 
 export const systems: Readonly<Record<string, System>> = {
   ssm,
@@ -67,8 +69,8 @@ export async function writerFor(target: Target, access: Access): Promise<Writer>
 export function accessTo(target: Target, browser?: KeptBrowser): Access {
   const { machines, answersEnd, unixLogin } = systemOf(target)
   const access = openAccess(target, { machines: machines(target), answersEnd, unixLogin })
-  if (target.kubernetes) return withSources(throughPods(access), browser)
-  return withSources(hasContainers(target) ? throughContainers(access) : access, browser)
+  const routed = target.kubernetes ? throughPods(access) : hasContainers(target) ? throughContainers(access) : access
+  return withSources(currentTape() ? tapedAccess(routed) : routed, browser)
 }
 
 export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntries(

@@ -59,10 +59,19 @@ const named: RegExp[] = [
 
 /** Every line keeps its number, so that the lines that were judged can be marked in what is shown. */
 export function withoutSecrets(text: string): string {
-  const masked = (match: string, kept: string): string => kept + match.slice(kept.length).replace(/\S.*/g, '…')
+  return replaceSecrets(text, () => '…')
+}
+
+/** `mask` gets each line of a secret, with its quotes. `isName` keeps a word that only looks generated. */
+export function replaceSecrets(
+  text: string,
+  mask: (secret: string) => string,
+  isName?: (word: string) => boolean,
+): string {
+  const masked = (match: string, kept: string): string => kept + match.slice(kept.length).replace(/\S.*/g, mask)
   const known = named.reduce((rest, pattern) => rest.replace(pattern, masked), text)
   return known.replace(/[\w+/=-]{24,}/g, word =>
-    isSecret(word) && /[A-Z]/.test(word) && /[a-z]/.test(word) ? '…' : word,
+    isSecret(word) && /[A-Z]/.test(word) && /[a-z]/.test(word) && !isName?.(word) ? mask(word) : word,
   )
 }
 

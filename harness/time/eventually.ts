@@ -6,6 +6,7 @@ import { AccessError } from '../access.ts'
 import { Unreadable } from '../unreadable.ts'
 import { milliseconds, sayMs, type Duration } from './duration.ts'
 import { either, limited } from './deadline.ts'
+import { currentTape, isReplaying } from '../tape.ts'
 
 /** The result of one poll: the value, whether it meets the condition, and a description for the report. */
 export type PollResult<T> = {
@@ -74,6 +75,7 @@ export async function eventually<T>(
   for (;;) {
     const beganAfterLimit = isOver()
     using own = pollWithin && limited(milliseconds(pollWithin), signal)
+    const position = currentTape()?.position
     const found = await attempt(observe, (own ?? limit).signal)
     signal.throwIfAborted()
     const tookMs = performance.now() - started
@@ -87,8 +89,10 @@ export async function eventually<T>(
     }
     if (found.satisfied && !late) return { value: found.value as T, tookMs, observed: found.observed }
     if (found.final) throw new NotObserved(`gave up after ${sayMs(tookMs)}: ${what}`, log.entries, found.error)
-    if (isLast) throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
-    await nextPoll(everyMs, limit.signal, changed)
+    // A replay has nothing to wait for once its answers repeat.
+    const isSpent = isReplaying() && position === currentTape()?.position
+    if (isLast || isSpent) throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
+    if (!isReplaying()) await nextPoll(everyMs, limit.signal, changed)
     signal.throwIfAborted()
   }
 }
@@ -191,6 +195,8 @@ function describe(observations: PollEntry[]): string {
   const left = observations.length - shownObservations
   const lines = observations
     .slice(-shownObservations)
-    .map(({ fromMs, toMs, observed }) => `  ${sayMs(fromMs)} – ${sayMs(toMs)}: ${observed}`)
+    .map(({ fromMs, toMs, observed }) =>
+      isReplaying() ? `  ${observed}` : `  ${sayMs(fromMs)} – ${sayMs(toMs)}: ${observed}`,
+    )
   return [...(left > 0 ? [`  (${left} earlier observations omitted)`] : []), ...lines].join('\n')
 }

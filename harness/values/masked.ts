@@ -3,17 +3,17 @@ import { displayed } from '../text/displayed-text.ts'
 import { isSecretLabel, secretLabel } from '../text/secret-labels.ts'
 import { withoutSecrets } from '../text/secrets-in-text.ts'
 import { offersIn } from './offers.ts'
-import type { Value } from './selection.ts'
+import type { Readable, Value } from './selection.ts'
 
 const mayHaveSecret = new RegExp(`${secretLabel}|auth|_pass`, 'i')
 /** A shorter value says whether there is a secret, as `yes` does. */
-const leastCharacters = 4
+export const leastCharacters = 4
 
 /** Undefined if it has no such secret. Every line keeps its number. */
-export function maskedByStructure(output: string): string | undefined {
+export function maskedByStructure(output: string, mask = (_secret: string): string => '…'): string | undefined {
   if (!mayHaveSecret.test(output)) return undefined
   const text = displayed(output)
-  const secrets = offersIn({ text }).flatMap(({ value }) => (isSecret(value) ? value : []))
+  const secrets = secretValuesIn({ text })
   if (secrets.length === 0) return undefined
   const inLines = Map.groupBy(
     secrets.flatMap(value => value.lines?.map(line => ({ line: line.trim(), value })) ?? []),
@@ -22,9 +22,13 @@ export function maskedByStructure(output: string): string | undefined {
   const inJson = new Set(secrets.flatMap(({ lines, text }) => (lines ? [] : JSON.stringify(text))))
   const masked = (line: string): string =>
     (inLines.get(line.trim()) ?? [])
-      .reduce((rest, { value }) => rest.replaceAll(value.text, '…'), line)
+      .reduce((rest, { value }) => rest.replaceAll(value.text, mask), line)
       .replaceAll(/"(?:[^"\\]|\\.)*"?/g, string => (inJson.has(string) ? '"…"' : string))
   return text.split('\n').map(masked).join('\n')
+}
+
+export function secretValuesIn(output: Readable): Value[] {
+  return mayHaveSecret.test(output.text) ? offersIn(output).flatMap(({ value }) => (isSecret(value) ? value : [])) : []
 }
 
 /** In a list of settings, the name of the row is the label of its value. A column `Key` has such names. */

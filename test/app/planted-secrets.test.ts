@@ -1,7 +1,7 @@
 // A password is planted in every place of a generic cluster's target file. No output has one, and the run still heals.
 import { execFile } from 'node:child_process'
 import { createPrivateKey } from 'node:crypto'
-import { globSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
@@ -119,6 +119,19 @@ describe.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbo
   test.each(['target check lab.yaml --json', 'run stuck.ts --target lab.yaml --plan'])('of %s', async words => {
     const { haywire, expectNoLeak } = await startLab()
     await haywire(words, 0)
+    await expectNoLeak()
+  })
+
+  test.each([
+    ['lab.yaml', 0],
+    ['other.yaml', 3],
+  ])('of a saved check of %s, which still gives the same results', async (file, code) => {
+    const { home, haywire, expectNoLeak } = await startLab()
+    mkdirSync(join(home, 'out'))
+    const results = (printed: string): string[] => printed.match(/^(?:works|FAILS|reads|DIFFERS|NOT)[^:]*/gm) ?? []
+    const live = results(await haywire(`target check ${file} --save out/check.json`, code))
+    const replayed = results(await haywire('target check --from out/check.json', code))
+    expect(replayed.map(line => line.replaceAll('[redacted]', 'vagrant')).toSorted()).toEqual(live.toSorted())
     await expectNoLeak()
   })
 

@@ -1,5 +1,5 @@
 // `haywire target check`: tests a target file against its cluster, and lists the scenarios that can run.
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { KeptBrowser, logOutOnInterrupt } from '../../../harness/access/browser/browser.ts'
 import { count } from '../../../reports/say.ts'
 import { requireKnownLimits } from '../../catalogue/catalogue.ts'
@@ -25,17 +25,29 @@ import { jsonText } from '../../../reports/plain-ids.ts'
 import { footprintOf } from '../../catalogue/preview/footprint.ts'
 import { surveyed } from '../../targets/kubernetes/survey.ts'
 import { untestedIn, untestedLines } from '../../../harness/target/untested.ts'
+import { plain, withControlsEscaped } from '../../../reports/redact.ts'
+import { replayCheck } from '../../targets/saved-check/replay.ts'
+import { saveCheck, type Witness } from '../../targets/saved-check/save.ts'
+import { requireRecorded } from '../../targets/saved-check/taped-tests.ts'
 
 export function checkCommand(): Command {
   return new Command('check')
     .description('test a target file against its cluster and list the scenarios that can run; injects no faults')
-    .argument('<file>', 'the target file')
+    .argument('[file]', 'the target file; optional with --from')
     .option('--accept', 'add the `labels` and `notChecked` entries that this cluster needs to the file')
     .option('--yes <name>', 'on Kubernetes: confirm, with the name of the target, that Haywire may add its helpers')
+    .option('--save <file>', 'also write all that was read to this file, with secrets masked, for a bug report')
+    .addOption(
+      new Option('--from <file>', 'read the answers in a file of --save, and not the cluster').conflicts([
+        'save',
+        'accept',
+      ]),
+    )
     .option('--json', 'print the result as JSON')
     .addHelpText(
       'after',
-      '\nExit codes: 0 everything in the file works, 2 the file is invalid, 3 something does not work.',
+      '\nExit codes: 0 everything in the file works, 2 the file is invalid, 3 something does not work, ' +
+        '4 the file of --from lacks an answer.',
     )
     .action(check)
 }
@@ -45,20 +57,41 @@ async function confirmAtTerminal(question: string): Promise<boolean> {
   return await asker.confirm(question)
 }
 
-async function check(
-  file: string,
-  { json = false, accept = false, yes }: { yes?: string; json?: boolean; accept?: boolean },
-): Promise<void> {
-  const written = await locatedIfReachable(readTargetFile(file))
+interface Options {
+  yes?: string
+  json?: boolean
+  accept?: boolean
+  save?: string
+  from?: string
+}
+
+async function check(file: string | undefined, options: Options, command: Command): Promise<void> {
+  const { json, save, from } = options
+  const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${plain(line)}\n`)
+  if (from !== undefined) return replayCheck(from, file, (target, name) => testTarget(target, name, options, print))
+  if (file === undefined) command.error("error: missing required argument 'file'")
+  const target = readTargetFile(file)
+  const checking = (witness: Witness): Promise<void> => checkCluster(target, file, options, witness)
+  return save === undefined ? checking({ print }) : saveCheck(save, { file, target, print }, checking)
+}
+
+async function checkCluster(read: Target, file: string, options: Options, { print, opened }: Witness): Promise<void> {
+  const { json, yes } = options
+  const written = await locatedIfReachable(read)
   await requireServices(written)
   await requireKnownLimits(Object.keys(written.bounds), written.system)
-  const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
   const confirm = process.stdin.isTTY && process.stderr.isTTY && !json ? confirmAtTerminal : undefined
   if (written.kubernetes && yes !== written.name) await askToAttach(written, print, confirm)
   await using attached = await attach(written, { say: print, signal: new AbortController().signal, confirm })
   const target = await withShardsIfFound(attached.target, { say: print, signal: new AbortController().signal })
   using _logout = logOutOnInterrupt()
   if (yes === target.name) for (const line of footprintOf(target)) print(line)
+  opened?.(target)
+  await testTarget(target, file, options, print)
+}
+
+async function testTarget(target: Target, file: string, options: Options, print: Witness['print']): Promise<void> {
+  const { json, accept } = options
   const findings = await inspectTarget(target, {
     found: finding => print(describeFinding(finding)),
     say: print,
@@ -103,8 +136,9 @@ async function check(
   if (json) {
     const works = broken.length === 0
     const result = { target: target.name, works, findings, readings, ...accepted, ...reachNow(reach, first), wouldAdd }
-    process.stdout.write(`${jsonText({ ...result, ...(untested.length > 0 && { untested }) })}\n`)
+    process.stdout.write(`${withControlsEscaped(jsonText({ ...result, ...(untested.length > 0 && { untested }) }))}\n`)
   }
+  requireRecorded(findings, readings)
   if (broken.length > 0) throw new ExitError(exitCodes.unfit, sayNotReady(broken, file))
   const differing = readings.filter(({ differs, unreadable }) => differs ?? unreadable).length
   const passed = `${count(findings.length, 'test')} of ${file} passed`
@@ -158,8 +192,9 @@ async function readInPeace(
   }
 }
 
-function describeReading({ called, node, told, differs, unreadable, source }: ReadingFound): string {
+function describeReading({ called, node, told, differs, unreadable, notRecorded, source }: ReadingFound): string {
   const subject = node === undefined ? called : `${called} of ${node}`
+  if (notRecorded) return `NOT RECORDED  ${subject}: ${told}`
   const problem = differs ?? unreadable?.map(({ why }) => why).join('\n')
   return problem === undefined
     ? `reads  ${subject}${told === '' ? '' : `: ${told}`}`
@@ -181,7 +216,7 @@ export function describeFinding(finding: TargetFinding): string {
     ({ faults, why }) => `will not inject ${displayIds('fault', faults).join(', ')}: ${why}`,
   )
   const details = [finding.told, ...refusals].join('\n').replaceAll('\n', '\n       ')
-  return `${finding.works ? 'works' : 'FAILS'}  ${findingName(finding)}: ${details}`
+  return `${finding.works ? 'works' : finding.notRecorded ? 'NOT RECORDED' : 'FAILS'}  ${findingName(finding)}: ${details}`
 }
 
 /** The programs that every node has. Undefined if no root shell works. */

@@ -12,6 +12,8 @@ import { messageOf } from '../../text/error-text.ts'
 import { withoutProxies } from '../../host/proxies.ts'
 import { stopSignals } from '../../host/stop-signals.ts'
 import { socketFolder } from '../../host/socket-folder.ts'
+import { isReplaying } from '../../tape.ts'
+import { absentBrowser } from './absent-browser.ts'
 
 /**
  * Preferred, as a headless shell needs half the startup time and CPU of a full browser. Debian's command of that name
@@ -86,7 +88,7 @@ export class KeptBrowser {
       hasLeft => (hasLeft === false ? 'it has no single logout control' : undefined),
       (error: unknown) => messageOf(error).split('\n')[0],
     )
-    if (why === undefined || this.#leftOpen.has(gui)) return
+    if (why === undefined || isReplaying() || this.#leftOpen.has(gui)) return
     this.#leftOpen.add(gui)
     process.stderr.write(`warning: Haywire could not log out of ${gui}, so its session may still be open (${why})\n`)
   }
@@ -112,6 +114,7 @@ export class KeptBrowser {
   }
 
   async #launch(): Promise<Browser> {
+    if (isReplaying()) return absentBrowser()
     const executablePath = findBrowser()
     if (!executablePath)
       throw new AccessError(

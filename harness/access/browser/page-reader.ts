@@ -15,6 +15,8 @@ import { elementOf } from './display/parts.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { chooseOption, isDropDown } from './drop-down.ts'
 import { Entries } from './entries.ts'
+import { clicking, filling, ticking, trailOf, type Step } from './trail.ts'
+import { isReplaying, missing } from '../../tape.ts'
 
 interface FillOptions {
   enter?: boolean
@@ -46,7 +48,8 @@ export class PageReader {
 
   /** Reads the page as it is now. */
   async look(signal: AbortSignal): Promise<Seen> {
-    const seen = await readPage(this.#page, { signal, timeout: milliseconds(this.#within) })
+    const read = (): Promise<Seen> => readPage(this.#page, { signal, timeout: milliseconds(this.#within) })
+    const seen = await (trailOf(this.#page)?.look(read) ?? read())
     notePage(this.#page, () => wordsOf(seen))
     return seen
   }
@@ -83,7 +86,12 @@ export class PageReader {
   }
 
   /** Fills in the one field, or selects from the one list, that has this label. Optionally presses Enter. */
-  async fill(label: TextPattern, value: string, signal: AbortSignal, options: FillOptions = {}): Promise<void> {
+  fill(label: TextPattern, value: string, signal: AbortSignal, options: FillOptions = {}): Promise<void> {
+    const fill = (): Promise<void> => this.#fill(label, value, signal, options)
+    return this.#taking(filling(label, value), fill, { types: !options.enter })
+  }
+
+  async #fill(label: TextPattern, value: string, signal: AbortSignal, options: FillOptions): Promise<void> {
     const { enter = false, onlyTypes = enter } = options
     const wanted: Wanted = { action: 'fill', name: label }
     await this.#actOn(
@@ -113,7 +121,11 @@ export class PageReader {
   }
 
   /** Clicks the one button, link or menu entry with this name. If there are several, `beside` selects the row. */
-  async press(words: TextPattern, signal: AbortSignal, where: { beside?: TextPattern } = {}): Promise<void> {
+  press(words: TextPattern, signal: AbortSignal, where: { beside?: TextPattern } = {}): Promise<void> {
+    return this.#taking(clicking(words, where.beside), () => this.#press(words, signal, where))
+  }
+
+  async #press(words: TextPattern, signal: AbortSignal, where: { beside?: TextPattern }): Promise<void> {
     await this.#actOn(
       { action: 'click', name: words, ...where },
       async (found, limits) => {
@@ -134,7 +146,8 @@ export class PageReader {
       if (!element) throw new Error(`there is no ${called} to press`)
       return { element }
     }
-    await this.#act(locate, this.#click, signal)
+    const step: Step = seen => `click ${JSON.stringify(find(seen)?.text ?? called)}`
+    await this.#taking(step, () => this.#act(locate, this.#click, signal))
   }
 
   /** Accepts one expected question of the browser while `act` runs. Any other is declined, and rejects. */
@@ -146,11 +159,15 @@ export class PageReader {
   }
 
   /** Checks, or clears, the one checkbox, radio button or switch that has this label, or is in the row of this name. */
-  async tick(
+  tick(name: TextPattern, signal: AbortSignal, checked = true, where: { beside?: TextPattern } = {}): Promise<void> {
+    return this.#taking(ticking(name, checked, where.beside), () => this.#tick(name, signal, checked, where))
+  }
+
+  async #tick(
     name: TextPattern,
     signal: AbortSignal,
-    checked = true,
-    where: { beside?: TextPattern } = {},
+    checked: boolean,
+    where: { beside?: TextPattern },
   ): Promise<void> {
     const wanted: Wanted = { action: 'tick', name, ...where }
     await this.#actOn(
@@ -196,6 +213,10 @@ export class PageReader {
     }
   }
 
+  #taking(step: Step, act: () => Promise<void>, options?: { types: boolean }): Promise<void> {
+    return trailOf(this.#page)?.take(step, act, options) ?? act()
+  }
+
   readonly #click = async (found: Found, limits: Limits): Promise<void> => {
     await this.#pressing(() => click(found, limits), limits.signal)
     // A button may send the form and empty it, and a suggestion replaces what was typed.
@@ -208,6 +229,7 @@ export class PageReader {
   }
 
   async #display(signal: AbortSignal): Promise<Display> {
+    if (isReplaying()) throw missing('layout of this page')
     const display = await displayOf(this.#page, signal)
     notePage(this.#page, () => maskedTextOf(display))
     return display

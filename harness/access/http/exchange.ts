@@ -7,6 +7,8 @@ import { note } from '../../scenario/steps/notes.ts'
 import { wireWord } from '../../endpoints/wire-error.ts'
 import { asEvidence } from '../../text/secrets-in-text.ts'
 import { limited } from '../../time/deadline.ts'
+import { taped } from '../../tape.ts'
+import { httpQuestion, sessionsIn } from './taped-request.ts'
 
 export interface HttpPlace {
   host: string
@@ -50,15 +52,24 @@ export const brisk: HttpTimeouts = { connectMs: 1000, answerMs: 10_000 }
 export const longTimeouts: HttpTimeouts = { connectMs: 10_000, answerMs: 30_000 }
 
 /** Network and product errors are results, not rejections. */
-export async function exchangeHttp(
+export function exchangeHttp(
   place: HttpPlace,
   wanted: HttpRequest,
   { connectMs, answerMs }: HttpTimeouts,
   signal?: AbortSignal,
 ): Promise<HttpExchange> {
-  const socket = await connected(place, connectMs, signal)
-  if (!('write' in socket)) return { error: socket.error, sent: false }
-  return answered(socket, place, wanted, answerMs, signal)
+  return taped(
+    () => httpQuestion({ ...place, ...wanted, secure: place.secureContext !== undefined }),
+    async () => {
+      const socket = await connected(place, connectMs, signal)
+      if (!('write' in socket)) return { error: socket.error, sent: false }
+      return answered(socket, place, wanted, answerMs, signal)
+    },
+    outcome => ({
+      answer: 'error' in outcome && outcome.error === abortedError ? { ...outcome, error: 'timeout' } : outcome,
+      secrets: sessionsIn(wanted, 'answer' in outcome ? outcome.answer : undefined),
+    }),
+  )
 }
 
 /** Like `exchangeHttp`, but takes the address, the server's name and the path from a URL, and has one time limit. */

@@ -1,5 +1,6 @@
 // Which CAs a TLS client trusts, and which certificate it presents.
 import { createSecureContext, getCACertificates, type SecureContext } from 'node:tls'
+import { isReplaying } from '../../tape.ts'
 
 export interface TlsIdentity {
   /** the only CA certificates to trust, in PEM; absent: Node's own and those of this machine */
@@ -13,6 +14,7 @@ const contexts = new Map<string, SecureContext>()
 
 /** Throws if the client's certificate or key cannot be read, or if they do not belong together. */
 export function tlsContext({ ca, client }: TlsIdentity): SecureContext {
+  if (isReplaying()) return createSecureContext()
   const key = JSON.stringify([ca, client])
   const context = contexts.get(key) ?? createSecureContext({ ca: ca ?? trustedByDefault(), ...client })
   contexts.set(key, context)

@@ -10,6 +10,8 @@ import { PageSession } from './read-page.ts'
 import { accountOf, withLogin } from './logins.ts'
 import { serverOf } from '../paths.ts'
 import { hostsBesides } from './hosts.ts'
+import { taped, untaped } from '../../tape.ts'
+import { keptPage, pageQuestion } from './taped-page.ts'
 
 interface PageReading extends ReadLimits {
   key: string
@@ -34,13 +36,12 @@ export function readPage(written: Source, place: Place, reading: PageReading): P
   const known = sessions.get(browser) ?? new Map<string, PageSession>()
   const session = known.get(id) ?? new PageSession(source, browser, { url, folder: folderOf(target), pods })
   sessions.set(browser, known.set(id, session))
-  return session.read(place, signal, {
-    source,
-    url,
-    isAction,
-    isValue,
-    otherHosts: place.node ? hostsBesides(url, target) : [],
-  })
+  const visit = { source, url, isAction, isValue, otherHosts: place.node ? hostsBesides(url, target) : [] }
+  return taped(
+    () => pageQuestion(visit, place),
+    () => untaped(() => session.read(place, signal, visit)),
+    keptPage,
+  )
 }
 
 export async function closePagesIn(browser: KeptBrowser): Promise<void> {

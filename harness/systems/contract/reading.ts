@@ -59,4 +59,6 @@ export interface ReadingResult {
   /** how it contradicts another view of the same thing, such as a counter its list */
   contradiction?: string | undefined
   clock?: ClockOffset
+  /** a replay lacks an answer that it needs, which `told` names */
+  notRecorded?: true
 }

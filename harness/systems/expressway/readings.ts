@@ -15,6 +15,7 @@ import { consoleReadings } from './readings/console.ts'
 import { pageReadings } from './readings/pages.ts'
 import { apiReadings } from './readings/api.ts'
 import { oneFact } from './readings/results.ts'
+import { taped } from '../../tape.ts'
 
 /** Keyed by the names that scenarios and checks use in `needs`. */
 const kinds = {
@@ -26,7 +27,8 @@ const kinds = {
     called: 'the server certificate',
     source: 'RFC 8446, 4.4.2',
     sameDuringLoss: true,
-    read: async ({ node, target, signal }) => oneFact('fingerprint', await certificateOf(node, target, signal)),
+    read: ({ node, target, signal }) =>
+      tapedAt(node, 'its certificate', async () => oneFact('fingerprint', await certificateOf(node, target, signal))),
   },
   'own-certificate': {
     called: 'the certificate that healing restores',
@@ -34,7 +36,8 @@ const kinds = {
     factless: true,
     where: ({ certificates }) => certificates !== undefined,
     async read({ node, target, signal }) {
-      if (target.certificates?.[node]) await expectOwnCertificate(target, node, signal)
+      if (target.certificates?.[node])
+        await tapedAt(node, 'whether it uses its own certificate', () => expectOwnCertificate(target, node, signal))
       return { told: 'the peer uses it' }
     },
   },
@@ -46,15 +49,23 @@ const kinds = {
     async read({ node, target, signal }) {
       const own = target.nodes.find(({ name }) => name === node)
       if (!own || !target.sip) return { told: 'not tried' }
-      const endpoint = singlePeerEndpoint(own, target.sip)
-      try {
-        return { told: `registered with ${await endpoint.register(signal)}` }
-      } finally {
-        await endpoint.leave()
-      }
+      const { sip } = target
+      return tapedAt(node, 'a SIP registration', async () => {
+        const endpoint = singlePeerEndpoint(own, sip)
+        try {
+          return { told: `registered with ${await endpoint.register(signal)}` }
+        } finally {
+          await endpoint.leave()
+        }
+      })
     },
   },
 } satisfies Record<string, Kind>
+
+/** For what a saved check would miss, because it opens a connection of its own. */
+function tapedAt<T>(at: string, ask: string, read: () => Promise<T>): Promise<T> {
+  return taped(() => ({ at, ask }), read)
+}
 
 export type ReadingName = keyof typeof kinds
 

@@ -15,6 +15,7 @@ import type { GenericTarget } from './target.ts'
 import { isClientPod } from '../../probes/connect.ts'
 import { relayFailure, unlessRelayFailed } from '../../probes/endpoint-route.ts'
 import { runsInClientPod } from './client-command.ts'
+import { taped, type Question } from '../../tape.ts'
 
 export interface EndpointTrial {
   name: string
@@ -30,14 +31,21 @@ export function endpointTrials(target: GenericTarget, access?: Access): Endpoint
   const ofUrl = (endpoint: Endpoint): EndpointTrial =>
     endpoint.anyOf
       ? trialOfAny(endpoint.name, endpoint.anyOf.map(ofUrl))
-      : trial(endpoint, to => strictestAt(endpoint, to), endpoint.via, endpoint)
+      : onTape(
+          endpoint,
+          trial(endpoint, to => strictestAt(endpoint, to), endpoint.via, endpoint),
+          endpoint.node ?? endpoint.host,
+        )
   const ofCommand = (command: EndpointCommand): EndpointTrial =>
     command.anyOf
       ? trialOfAny(command.name, command.anyOf.map(ofCommand))
-      : trial(
-          { ...command, advice: adviceOnCommand(command, target) },
-          to => commandSampler(command, target, { ...to, untimed: true, access }),
-          runsInClientPod(target) && !command.onAnyNode ? target : undefined,
+      : onTape(
+          {},
+          trial(
+            { ...command, advice: adviceOnCommand(command, target) },
+            to => commandSampler(command, target, { ...to, untimed: true, access }),
+            runsInClientPod(target) && !command.onAnyNode ? target : undefined,
+          ),
         )
   return [
     ...probedEndpointsOf(target).map(ofUrl),
@@ -45,6 +53,19 @@ export function endpointTrials(target: GenericTarget, access?: Access): Endpoint
       .filter(({ onAnyNode }) => access ?? !onAnyNode)
       .map(ofCommand),
   ]
+}
+
+/** A saved check replays a direct HTTP request from its response, and any other trial from its result. */
+function onTape({ http, via }: Pick<Endpoint, 'http' | 'via'>, one: EndpointTrial, node = one.node): EndpointTrial {
+  if (http && !via) return one
+  const dependsOn = ['nodes', 'doors', 'onThisHost', 'onNodes.env']
+  const question = (): Question => ({
+    at: `the endpoint ${one.name}${node === undefined ? '' : ` at ${node}`}`,
+    ask: 'whether it serves',
+    dependsOn,
+  })
+  const tried = async (): Promise<{ whyClosed: string | undefined }> => ({ whyClosed: await one.whyClosed() })
+  return { ...one, whyClosed: async () => (await taped(question, tried)).whyClosed }
 }
 
 /** It ends with the first good answer, so that a silent standby does not delay it. */

@@ -1,5 +1,4 @@
 // Runs the user's status commands on nodes. A command that times out or cannot run counts as unknown, not as "no".
-import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
 import type { Access, Shell } from '../../access.ts'
 import { bounded, boundedExtraMs } from '../../bounded-command.ts'
@@ -14,6 +13,7 @@ import type { SourceLike } from '../../target/keys/source.ts'
 import { askSource, type Asking, type Reads } from './sampler/ask-source.ts'
 import { timedOut, answerOfExit } from '../../text/no-answer.ts'
 import { ableToFail } from '../../text/strict-script.ts'
+import { outputMark } from '../../tape.ts'
 
 /** A node's answers: null if the command gave none, absent if the target has no such command. */
 export interface NodeWord {
@@ -174,8 +174,7 @@ export async function runIn(
   command: string,
   { signal, timeoutMs, name = 'status', keptBytes = 2000 }: RunOptions,
 ): Promise<Ran & Cost> {
-  // Random, so that no output can be mistaken for it.
-  const mark = randomUUID()
+  const mark = outputMark()
   // Pipes, because the disk may be full. sed stops at the mark even if a background process keeps its pipe open.
   const end = `LC_ALL=C sed '/^${mark} /q' | tail -c ${keptBytes}`
   const script = `{ { { ${bounded(command, Math.ceil(timeoutMs / 1000))} 3>&-; code=$?

@@ -1,0 +1,150 @@
+// Masks what looks like a secret in a saved check, and keeps the shape of the text around it so that it still parses.
+import { fields, pressed, sharedHeight, type Phrase } from '../../../harness/access/browser/phrases.ts'
+import { htmlLayout } from '../../../harness/access/http/html-layout.ts'
+import { htmlText, isHtml } from '../../../harness/access/http/html-text.ts'
+import { allSecretsOf, textsIn } from '../../../harness/access/secrets.ts'
+import type { Question } from '../../../harness/tape.ts'
+import type { Target } from '../../../harness/target/target.ts'
+import { isSecretLabel } from '../../../harness/text/secret-labels.ts'
+import { isDistinctive, replaceSecrets, secretVariable } from '../../../harness/text/secrets-in-text.ts'
+import { maskedByStructure, secretValuesIn } from '../../../harness/values/masked.ts'
+import { redacted, redactJson, redactor } from '../../../reports/redact.ts'
+
+const mask = '…'
+
+/** Redacts these secrets from every text in the data. */
+export function without<Data>(secrets: string[], data: Data): Data {
+  return JSON.parse(redactJson(JSON.stringify(data), redactor(secrets))) as Data
+}
+
+/** Those that it refers to, and those that are written in it. Masked alike everywhere, commands still match. */
+export function secretsInTarget(target: Target): string[] {
+  const written: string[] = []
+  const note = (secret: string): string => {
+    written.push(secret.replace(/^\\?["']|\\?["']$/g, ''))
+    return mask
+  }
+  for (const text of textsIn(target)) replaceSecrets(text, note)
+  const isLiteral = (text: string): boolean => isDistinctive(text) && /^[\w+][\w+/=.@#!%^*~-]*$/.test(text)
+  return [...allSecretsOf(target), ...written.filter(isLiteral), ...namedSecretsIn(target)]
+}
+
+/** The headers and variables whose names are those of secrets, and that have a value instead of a reference. */
+function namedSecretsIn(part: unknown): string[] {
+  if (typeof part !== 'object' || part === null) return []
+  const { headers, env } = part as Partial<Record<'headers' | 'env', object>>
+  const own = Object.entries<unknown>({ ...headers, ...env }).flatMap(([name, value]) =>
+    isSecretName(name) && typeof value === 'string' && !/^(?:env|file|secret):|\$/.test(value) ? value : [],
+  )
+  return [...own, ...Object.values(part).flatMap(namedSecretsIn)]
+}
+
+/** A request may have a secret in another form, such as its hash. A recording and a replay mask it alike. */
+export function maskedAsk({ at, ask }: Question): string {
+  const plain = ask.replaceAll(encodeURIComponent(redacted), redacted)
+  if (!/^https?:/.test(at)) return plain
+  const [line = '', ...body] = plain.split('\n')
+  return [maskedParameters(line), ...(body.length > 0 ? [maskedText(body.join('\n'))] : [])].join('\n')
+}
+
+/** The `mark` that ends a script's output must not be taken for a part of a secret before it. */
+export function maskedAnswer<Answer>(answer: Answer, mark: string): Answer {
+  return maskedData(answer, text => text.split(mark).map(maskedText).join(mark))
+}
+
+/** Every text in the data, and the values of the keys that name a secret. */
+function maskedData<Data>(data: Data, masked: (text: string) => string, name = ''): Data {
+  if (typeof data === 'string') return (data !== '' && isSecretName(name) ? mask : masked(data)) as Data
+  if (typeof data !== 'object' || data === null) return data
+  if (Array.isArray(data)) return data.map((part: unknown) => maskedData(part, masked, name)) as Data
+  return Object.fromEntries(Object.entries(data).map(([key, part]) => [key, maskedData(part, masked, key)])) as Data
+}
+
+export function maskedText(text: string): string {
+  const json = jsonIn(text)
+  if (json !== undefined) {
+    const masked = JSON.stringify(maskedData(json, maskedText))
+    const kept = masked === JSON.stringify(json) ? text : masked
+    return maskedByStructure(kept) ?? kept
+  }
+  const structured = isHtml(text) ? maskedHtml(text) : (maskedByStructure(text, inItsForm) ?? text)
+  const cookieless = maskedParameters(structured).replace(/(\b(?:set-)?cookie: *)\S.*/gi, `$1${mask}`)
+  return replaceSecrets(cookieless, inItsForm, isCamelCase)
+}
+
+/** Also masks a value by the label before it, and a cell by the heading above it. */
+export function maskedPage(phrases: readonly Phrase[]): Phrase[] {
+  const heads = phrases.filter(({ role, text }) => role === 'columnheader' && isSecretName(text))
+  return phrases.map((phrase, place) => {
+    const { text, role, name = '', url } = phrase
+    const isValue = text !== '' && ![...pressed, 'columnheader', 'heading'].includes(role)
+    const isSecret =
+      (fields.includes(role) && isSecretName(name)) ||
+      isLabelOf(phrase, phrases[place - 1]) ||
+      heads.some(head => isInColumn(phrase, head))
+    return {
+      ...phrase,
+      text: isValue && isSecret ? mask : maskedText(text),
+      ...(name !== '' && { name: maskedText(name) }),
+      ...(url !== undefined && { url: maskedText(url) }),
+    }
+  })
+}
+
+function isLabelOf({ box }: Phrase, before: Phrase | undefined): boolean {
+  if (!before || [...pressed, ...fields, 'columnheader'].includes(before.role) || !isSecretName(before.text))
+    return false
+  return sharedHeight(box, before.box) > -before.box.height
+}
+
+function isInColumn({ box, path }: Phrase, head: Phrase): boolean {
+  const middle = box.x + box.width / 2
+  const table = head.path.slice(0, -3)
+  const isInTable = table.every((index, level) => path[level] === index)
+  return isInTable && box.y > head.box.y && middle > head.box.x && middle < head.box.x + head.box.width
+}
+
+const sessionName = /(?:cookie|authorization|sess(?:ion)?[ _-]?(?:id|uuid)?|\bsid|\bjwt|[cx]srf|\bauth|ticket)$/i
+
+/** In a list of settings, `key` is the name of one. */
+function isSecretName(name: string): boolean {
+  return !/^key$/i.test(name) && (isSecretLabel(name) || secretVariable.test(name) || sessionName.test(name))
+}
+
+/** In a URL or a form. */
+function maskedParameters(text: string): string {
+  return text.replace(/((?:^|[?&;])([\w.-]{1,40})=)[^\s&;#"'<>]+/g, (whole, start: string, name: string) =>
+    isSecretName(name) ? start + mask : whole,
+  )
+}
+
+/** Hidden fields carry the tokens of a session. */
+function maskedHtml(html: string): string {
+  const shown = secretValuesIn({ text: htmlText(html).text, layout: htmlLayout(html) }).map(({ text }) => text)
+  return redactor(shown)(html).replace(/<(?:input|meta)\b[^<>]*>/gi, tag =>
+    /\btype=["']?(?:hidden|password)|\bname=["']?[\w-]*(?:token|[cx]srf|secret|key)/i.test(tag)
+      ? tag.replace(/(\b(?:value|content)=)(?:"[^"]*"|'[^']*'|[^\s>]+)/gi, `$1"${mask}"`)
+      : tag,
+  )
+}
+
+/** A quoted text stays one, and so does a number, because the output around it may be JSON. */
+function inItsForm(found: string): string {
+  const [, secret = '', end = ''] = /^(.*?)([,;]?)$/s.exec(found) ?? []
+  const [, quote = ''] = /^(\\?["']).*\1$/.exec(secret) ?? []
+  if (secret === quote + quote || /^(?:true|false|null|[[\]{}]+)$/.test(secret)) return found
+  return (/^\d+$/.test(secret) ? '0' : quote + mask + quote) + end
+}
+
+/** The name of a setting, such as `CallsToUnknownIPAddresses`. Half of the letters of a generated word are capitals. */
+function isCamelCase(word: string): boolean {
+  return /^[a-z]+$/i.test(word) && word.replaceAll(/[a-z]/g, '').length <= word.length * 0.3
+}
+
+function jsonIn(text: string): unknown {
+  try {
+    return /^\s*[[{]/.test(text) ? JSON.parse(text) : undefined
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,105 @@
+// Records every question and answer of a check, and gives them out only masked.
+import { randomUUID } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import { AccessError } from '../../../harness/access.ts'
+import type { PageState } from '../../../harness/access/browser/trail.ts'
+import { currentTest, type Kept, type Question, type Tape } from '../../../harness/tape.ts'
+import { textOf } from '../../../harness/text/error-text.ts'
+import { savedPage, type Exchange, type SavedCheck } from './format.ts'
+import { maskedAnswer, maskedAsk, maskedPage, without } from './masking.ts'
+
+interface Asked {
+  during: string | undefined
+  question: Question
+  /** absent until the answer has come */
+  outcome?: Kept | { error: unknown }
+}
+
+/** A shorter secret of an answer may be an ordinary word, so it is masked only in that answer. */
+const maskedEverywhereFrom = 8
+
+export class Recorder implements Tape {
+  readonly isReplay = false
+  readonly mark = randomUUID()
+  /** all that were read, sent or received */
+  readonly secrets = new Set<string>()
+  readonly #asked: Asked[] = []
+
+  get position(): number {
+    return this.#asked.length
+  }
+
+  async answer<T>(question: Question, ask: () => Promise<T>, keep: (answer: T) => Kept): Promise<T> {
+    const asked: Asked = { during: currentTest(), question }
+    this.#asked.push(asked)
+    const answer = await ask().catch((error: unknown) => {
+      asked.outcome = { error }
+      throw error
+    })
+    const kept = keep(answer)
+    asked.outcome = kept
+    for (const secret of kept.secrets ?? []) if (secret.length >= maskedEverywhereFrom) this.secrets.add(secret)
+    return answer
+  }
+
+  fact<T>(question: Question, ask: () => T | undefined): T | undefined {
+    const answer = ask()
+    if (answer !== undefined) this.#asked.push({ during: currentTest(), question, outcome: { answer } })
+    return answer
+  }
+
+  secret(question: Question, read: () => string): string {
+    try {
+      const secret = read()
+      this.secrets.add(secret)
+      return secret
+    } catch (error) {
+      this.#asked.push({ during: currentTest(), question, outcome: { error } })
+      throw error
+    }
+  }
+
+  /** Known secrets go first, because a pattern might mask only a part of one. */
+  masked(): Pick<SavedCheck, 'mark' | 'exchanges' | 'pages'> {
+    const pages: SavedCheck['pages'] = []
+    const exchanges: Exchange[] = []
+    const latest = new Map<string, { exchange: Exchange; outcome: string }>()
+    for (const { during, at, ask, only, ...raw } of without([...this.secrets], this.#asked.map(exchangeOf))) {
+      const { shows, ...state }: PageState = Object(raw.answer)
+      const page = shows && placeOf(savedPage(maskedPage(shows)), pages)
+      const question = { during, at, ask: maskedAsk({ at, ask }), only }
+      const outcome = page === undefined ? maskedAnswer(raw, this.mark) : { answer: state, page }
+      const [key, same] = [JSON.stringify(question), JSON.stringify(outcome, withoutDuration)]
+      const before = latest.get(key)
+      if (before?.outcome === same) before.exchange.times = (before.exchange.times ?? 1) + 1
+      else {
+        const exchange = { ...question, ...outcome }
+        exchanges.push(exchange)
+        latest.set(key, { exchange, outcome: same })
+      }
+    }
+    return { mark: this.mark, exchanges, pages }
+  }
+}
+
+/** Adds the page unless an equal one is there. */
+function placeOf<Page>(page: Page, pages: Page[]): number {
+  const place = pages.findIndex(other => isDeepStrictEqual(other, page))
+  return place < 0 ? pages.push(page) - 1 : place
+}
+
+function exchangeOf({ during, question: { at, ask, only }, outcome }: Asked): Exchange {
+  const ended = outcome ?? { error: new AccessError('timeout', `${at} gave no answer`) }
+  if ('error' in ended) {
+    const { error } = ended
+    const name = error instanceof Error ? error.name : 'Error'
+    const kind = error instanceof AccessError ? error.kind : undefined
+    return { during, at, ask, error: { name, message: textOf(error), kind } }
+  }
+  const { answer, isWhole, secrets = [] } = ended
+  return { during, at, ask, ...(!isWhole && { only }), ...without(secrets, { answer }) }
+}
+
+function withoutDuration(key: string, value: unknown): unknown {
+  return key === 'tookMs' ? undefined : value
+}

@@ -1,0 +1,113 @@
+// Runs a check on a tape, and writes all that it read into one masked file, however the check ends.
+import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { useTape } from '../../../harness/tape.ts'
+import type { Target } from '../../../harness/target/target.ts'
+import { messageOf } from '../../../harness/text/error-text.ts'
+import { isDistinctive } from '../../../harness/text/secrets-in-text.ts'
+import { count } from '../../../reports/say.ts'
+import { ExitError, exitCodes } from '../../exit.ts'
+import { haywireVersion } from '../../project.ts'
+import { format, savedCheckText, sizeLimitBytes, type SavedCheck } from './format.ts'
+import { maskedText, secretsInTarget, without } from './masking.ts'
+import { Recorder } from './recorder.ts'
+
+export interface Witness {
+  print: (line: string) => void
+  /** gets the target once Haywire has completed it on the cluster */
+  opened?: (target: Target) => void
+}
+
+/** `file` is the target file. Throws ExitError 2 before the check if `path` cannot be written. */
+export async function saveCheck(
+  path: string,
+  { file, target, print }: { file: string; target: Target } & Witness,
+  check: (witness: Witness) => Promise<void>,
+): Promise<void> {
+  requireWritable(path)
+  const recorder = new Recorder()
+  const printed: string[] = []
+  let found: Target | undefined
+  let ending: SavedCheck['ending'] = { code: exitCodes.pass, message: '' }
+  try {
+    using _tape = useTape(recorder)
+    await check({
+      print(line) {
+        printed.push(line)
+        print(line)
+      },
+      opened: completed => (found = completed),
+    })
+  } catch (error) {
+    ending = { code: error instanceof ExitError ? error.code : exitCodes.inconclusive, message: messageOf(error) }
+    throw error
+  } finally {
+    for (const secret of [target, found ?? target].flatMap(secretsInTarget)) recorder.secrets.add(secret)
+    const secrets = [...recorder.secrets]
+    const told = without(secrets, { file, printed, ending, target, found: found && changesTo(target, found) })
+    const { text, leftOut } = withinLimit({
+      format,
+      haywire: haywireVersion(),
+      savedAt: new Date().toISOString(),
+      ...told,
+      printed: told.printed.map(maskedText),
+      ending: { ...ending, message: maskedText(told.ending.message) },
+      target: { ...told.target, nodes: told.target.nodes.map(node => ({ ...node })) },
+      ...recorder.masked(),
+    })
+    writeFileSync(path, text, { mode: 0o600 })
+    process.stderr.write(`${notesOn(path, secrets, leftOut).join('\n')}\n`)
+  }
+}
+
+function requireWritable(path: string): void {
+  try {
+    const exists = existsSync(path)
+    const isOwn = (): boolean => /^\{\s*"format": /.test(readFileSync(path, 'latin1'))
+    if (exists && statSync(path).size > 0 && !isOwn()) throw new Error('it exists, and is no saved check')
+    accessSync(exists ? path : dirname(path), constants.W_OK)
+  } catch (cause) {
+    throw new ExitError(exitCodes.usage, `the check cannot be saved in ${path}: ${messageOf(cause)}`, { cause })
+  }
+}
+
+function changesTo(written: Target, found: Target): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(found).filter(([key, value]) => !isDeepStrictEqual(value, written[key as keyof Target])),
+  )
+}
+
+/** Leaves out the longest answers, and every other answer to their questions, until the file can be read again. */
+function withinLimit(saved: SavedCheck, leftOut = 0): { text: string; leftOut: number } {
+  const text = savedCheckText(saved)
+  const excess = Buffer.byteLength(text) - sizeLimitBytes
+  if (excess <= 0 || saved.exchanges.length === 0) return { text, leftOut }
+  const sized = [...Map.groupBy(saved.exchanges, ({ at, ask }) => `${at}\n${ask}`).values()].map(same => ({
+    same,
+    size: JSON.stringify(same.map(exchange => [exchange, saved.pages[exchange.page ?? -1]])).length,
+  }))
+  let freed = 0
+  const dropped = new Set(
+    sized
+      .toSorted((a, b) => b.size - a.size)
+      .flatMap(({ same, size }) => ((freed += size) - size < excess ? same : [])),
+  )
+  const exchanges = saved.exchanges.filter(exchange => !dropped.has(exchange))
+  const pages = saved.pages.map((page, place) => (exchanges.some(exchange => exchange.page === place) ? page : []))
+  return withinLimit({ ...saved, exchanges, pages }, leftOut + dropped.size)
+}
+
+function notesOn(path: string, secrets: string[], leftOut: number): string[] {
+  const hasWord = secrets.some(secret => secret !== '' && !isDistinctive(secret))
+  return [
+    `saved in ${path}. Secrets are masked, but it has addresses, host names, user names and all that the cluster ` +
+      'showed. Read it before you send it.',
+    ...(hasWord
+      ? ['warning: a password is short or an ordinary word. A reader may guess it from the places where it is masked.']
+      : []),
+    ...(leftOut > 0
+      ? [`warning: ${count(leftOut, 'answer')} did not fit into ${sizeLimitBytes / 2 ** 20} MiB, the longest first.`]
+      : []),
+  ]
+}

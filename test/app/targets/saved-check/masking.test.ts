@@ -1,0 +1,81 @@
+// What a saved check masks in answers and pages, and that the rest still parses.
+import { expect, test } from 'vitest'
+import { maskedAnswer, maskedAsk, maskedPage, maskedText } from '../../../../app/targets/saved-check/masking.ts'
+import type { Phrase } from '../../../../harness/access/browser/phrases.ts'
+
+test.for([
+  ['{"access_token":"abc","token_type":"Bearer","ttl":5}', '{"access_token":"…","token_type":"Bearer","ttl":5}'],
+  ['[{"name":"smtp.password","value":"hunter2"}]', '[{"name":"smtp.password","value":"…"}]'],
+  ['{"sessionId":"17","log":"PASSWORD=abc"}', '{"sessionId":"…","log":"PASSWORD=…"}'],
+  ['*c xConfiguration Option 1 Key: "116341Y200-1-A"', '*c xConfiguration Option 1 Key: "…"'],
+  [
+    'Current:\n{\n "ResetPassword": true,\n "Password": "abc",\n "Pin": 4711\n}',
+    'Current:\n{\n "ResetPassword": true,\n "Password": "…",\n "Pin": 0\n}',
+  ],
+  ['CallsToUnknownIPAddresses xKqTbRzWmPvNcLdYsGhJfAuE', 'CallsToUnknownIPAddresses …'],
+  ['<Auth><Password item="1">abc</Password></Auth>', '<Auth><Password item="1">…</Password></Auth>'],
+  ['user   password\nroot   hunter2\nbob    hunter3', 'user   password\nroot   …\nbob    …'],
+  ['< Set-Cookie: id=abc; Path=/\n< Server: nginx', '< Set-Cookie: …\n< Server: nginx'],
+  ['/status;jsessionid=A1 /?sid=7&page=2', '/status;jsessionid=… /?sid=…&page=2'],
+  [
+    '<html><body><input type="hidden" name="t" value="abc"><input name="peer" value="10.0.0.1"></body></html>',
+    '<html><body><input type="hidden" name="t" value="…"><input name="peer" value="10.0.0.1"></body></html>',
+  ],
+  [
+    '<html><body><table><tr><th>Peer<th>Secret<tr><td>gw-b<td>hunter2</table></body></html>',
+    '<html><body><table><tr><th>Peer<th>Secret<tr><td>gw-b<td>[redacted]</table></body></html>',
+  ],
+])('masks %s', ([text = '', masked]) => {
+  expect(maskedText(text)).toBe(masked)
+})
+
+test.for(['node-1.example.com (10.0.0.1): Online', '{ "key": "ha.enable", "value": "true" }', 'Password: ""'])(
+  'keeps %s',
+  text => expect(maskedText(text)).toBe(text),
+)
+
+test("the mark at the end of a script's output stays", () => {
+  expect(maskedAnswer({ stdout: 'token=abcMARK 0\n' }, 'MARK')).toEqual({ stdout: 'token=…MARK 0\n' })
+})
+
+test('a login asks the same with any password, also as a hash', () => {
+  const asked = (hash: string): string =>
+    maskedAsk({ at: 'http://vip:8080', ask: `PUT /login\n{"account":"admin","password":"${hash}"}` })
+  expect([asked('b109f3'), asked('77aa01')]).toEqual(Array(2).fill('PUT /login\n{"account":"admin","password":"…"}'))
+})
+
+test('on a page, it masks by the name of a field, the label before a value, and the heading of a column', () => {
+  const rows: [role: string, text: string, name?: string][][] = [
+    [
+      ['link', 'Change password'],
+      ['link', 'Logout'],
+    ],
+    [
+      ['textbox', 'hunter2', 'Bind password'],
+      ['textbox', 'ldap-1', 'Server'],
+    ],
+    [
+      ['text', 'Client Secret'],
+      ['text', 'hunter3'],
+    ],
+    [
+      ['columnheader', 'Token'],
+      ['columnheader', 'Expires'],
+    ],
+    [
+      ['cell', 'NjQ0'],
+      ['cell', 'in 30 days'],
+    ],
+  ]
+  const phrases = rows.flatMap((row, y) =>
+    row.map(([role, text, name], x): Phrase => {
+      const box = { x: x * 100, y: y * 50, width: 90, height: 20 }
+      return { role, text, box, path: [0, 0, y, x], ...(name && { name }) }
+    }),
+  )
+  expect(
+    maskedPage(phrases)
+      .map(({ text }) => text)
+      .join('|'),
+  ).toBe('Change password|Logout|…|ldap-1|Client Secret|…|Token|Expires|…|in 30 days')
+})
