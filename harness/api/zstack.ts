@@ -83,7 +83,16 @@ export {
   expectNameServer,
   withNameServer,
 } from '../systems/zstack/expectations/management-vm.ts'
-export { expectRefused, expectSaid, expectStopped, installer } from '../systems/zstack/expectations/zsha.ts'
+export {
+  expectAccepted,
+  expectHelp,
+  expectNewMacAddresses,
+  expectUninstallWarns,
+  expectVersion,
+  expectWritten,
+  type WrittenFile,
+} from '../systems/zstack/expectations/documented-commands.ts'
+export { expectDone, expectRefused, expectSaid, expectStopped, installer } from '../systems/zstack/expectations/zsha.ts'
 export { failComponent } from '../systems/zstack/steps/fail-component.ts'
 export { isolateHost } from '../systems/zstack/steps/isolate-host.ts'
 export { steadyServiceChecks } from '../systems/zstack/scenario.ts'

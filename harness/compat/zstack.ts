@@ -1,9 +1,30 @@
-// Released exports for ZStack: the readers of the nodes' flight records, and the words of the Hosts page.
+// Released exports for ZStack: the readers of the nodes' flight records and of `zsha status`, and the words of a page.
 import type { ScenarioView } from '../check.ts'
 import { isRecord, memoized, type ProbeReading } from '../checks/analysis/evidence.ts'
 import type { Finding } from '../checks/analysis/findings.ts'
 import { roleSamplesOf, recordsOf, type RoleSamples } from '../checks/analysis/roles.ts'
 import type { Host } from '../systems/zstack/access/hosts.ts'
+import { digestOf } from '../systems/zstack/access/cluster-configuration.ts'
+import type { ZshaWord } from '../systems/zstack/access/console.ts'
+import { configurationFact } from '../systems/zstack/facts/configuration.ts'
+import { Sections } from '../systems/zstack/facts/sections.ts'
+import { statusFacts } from '../systems/zstack/facts/status.ts'
+import type { Target } from '../target/target.ts'
+import { attemptToRead, Unreadable } from '../unreadable.ts'
+
+export function wordOf(transcript: string, target: Pick<Target, 'nodes' | 'words'>): ZshaWord {
+  const sections = new Sections(transcript, target)
+  const { runsOn, services, alive, hostIo } = statusFacts(target)
+  const configuration = attemptToRead(() => configurationFact.builtIn(sections))
+  const volume = attemptToRead(() => hostIo.builtIn(sections))
+  return {
+    runsOn: runsOn.builtIn(sections),
+    services: services.builtIn(sections),
+    alive: alive.builtIn(sections),
+    hostIo: volume instanceof Unreadable ? sections.required('hostIo').join('\n') : volume,
+    ...(configuration && !(configuration instanceof Unreadable) && { configuration: digestOf(configuration) }),
+  }
+}
 
 export const stateWords: Record<Host['state'], RegExp> = {
   Enabled: /启用|Enabled/,

@@ -1,28 +1,27 @@
-// Tests what zsha prints and what it refuses on a healthy cluster, and that the nodes are set up as the manual says.
+// Tests what zsha does and what it refuses on a healthy cluster, and that the nodes are set up as the manual says.
 // Injects no faults and changes nothing.
 import { message, scenario } from 'haywire'
 import {
   currentConfiguration,
   diskGrowth,
+  expectAccepted,
   expectConfiguration,
+  expectHelp,
   expectImage,
+  expectNewMacAddresses,
   expectNodeSetup,
   expectRefused,
   expectSaid,
+  expectUninstallWarns,
+  expectVersion,
+  expectWritten,
   hostLate,
-  parseCheck,
   parseStatus,
-  parseUninstall,
-  parseVersion,
-  parseWritten,
   plannedGap,
   shows,
   viewsAgree,
   type ClusterConfiguration,
 } from 'haywire/zstack'
-
-const subCommands =
-  /install[^]*uninstall[^]*check-config[^]*config-sample[^]*export-config[^]*import-config[^]*migrate[^]*status[^]*status-conf[^]*stop[^]*start[^]*-h[^]*-v/
 
 export default scenario(
   {
@@ -76,58 +75,19 @@ export default scenario(
     const { zstack, cluster, story } = t
     const primary = await zstack.primary()
     const [node] = zstack.othersThan(primary)
-    const present = await currentConfiguration(zstack, node)
 
     t.stage('steady')
-    await expectSaid(zstack, node, 'zsha -v', { parse: parseVersion, promised: { version: /^\d/ }, rows: ['ZST-32'] })
-    await expectSaid(zstack, node, 'zsha -h', {
-      parse: said => ({ help: said, resetsPassword: said.includes('reset-MNVM-password') }),
-      promised: { help: subCommands, resetsPassword: false },
-      rows: ['ZST-31'],
-    })
-    for (const [kind, row] of [
-      ['FileConf', 'ZST-12'],
-      ['CephConf', 'ZST-13'],
+    await expectVersion(zstack, node, { rows: ['ZST-32'] })
+    await expectHelp(zstack, node, { rows: ['ZST-31'] })
+    for (const [command, usual, row] of [
+      ['zsha config-sample FileConf', '/tmp/sample.FileConf.config.json', 'ZST-12'],
+      ['zsha config-sample CephConf', '/tmp/sample.CephConf.config.json', 'ZST-13'],
+      ['zsha export-config', '/tmp/current.config.json', 'ZST-14'],
     ] as const) {
-      const file = `/tmp/sample.${kind}.config.json`
-      await expectSaid(zstack, node, `zsha config-sample ${kind}`, {
-        parse: parseWritten,
-        promised: { file },
-        rows: [row],
-      })
-      await expectSaid(zstack, node, `zsha check-config ${file}`, {
-        parse: parseCheck,
-        promised: { passed: true },
-        rows: [row],
-      })
+      const { path } = await expectWritten(zstack, node, command, { path: usual, rows: [row] })
+      await expectAccepted(zstack, node, path, { rows: [row] })
     }
-    await expectSaid(
-      zstack,
-      node,
-      `${'zsha config-sample FileConf > /dev/null && grep MacAddress /tmp/sample.FileConf.config.json; '.repeat(2)}`,
-      {
-        called: 'zsha config-sample FileConf, twice',
-        parse: said => ({ addresses: new Set(said.match(/(?:[0-9a-f]{2}:){5}[0-9a-f]{2}/gi)).size > 1 }),
-        promised: { addresses: true },
-        rows: ['ZST-82'],
-      },
-    )
-    await expectSaid(zstack, node, 'zsha export-config', {
-      parse: parseWritten,
-      promised: { file: '/tmp/current.config.json' },
-      rows: ['ZST-14'],
-    })
-    await expectSaid(zstack, node, 'zsha check-config /tmp/current.config.json', {
-      parse: parseCheck,
-      promised: { passed: true },
-      rows: ['ZST-14'],
-    })
-    await expectSaid(zstack, node, 'zsha check-config', {
-      parse: parseCheck,
-      promised: { passed: true },
-      file: { ...present, ConsoleProxyOverriddenIP: '' },
-      rows: ['ZST-17'],
-    })
+    await expectNewMacAddresses(zstack, node, { rows: ['ZST-82'] })
 
     await story.expect(
       message('step.api-asked-without-log', 'API requests without a login and with a wrong password'),
@@ -141,6 +101,8 @@ export default scenario(
         },
       },
     )
+    const present = await currentConfiguration(zstack, node)
+    await expectAccepted(zstack, node, { ...present, ConsoleProxyOverriddenIP: '' }, { rows: ['ZST-17'] })
     await expectImage(zstack, present, { rows: ['ZST-08', 'ZST-11'] })
     // Some versions print less.
     if (cluster.target.twin)
@@ -188,13 +150,9 @@ export default scenario(
         ['ZST-01'],
       )
     // If the configuration allows the reset, the command would really reset the password.
-    if (present.AllowResetRootPassword !== true)
+    if (!present.AllowResetRootPassword)
       await expectRefused(zstack, node, 'zsha reset-MNVM-password', { rows: ['ZST-47'] })
-    await expectSaid(zstack, node, 'zsha uninstall', {
-      parse: parseUninstall,
-      promised: { nodes: [] },
-      rows: ['ZST-48'],
-    })
+    await expectUninstallWarns(zstack, node, { rows: ['ZST-48'] })
 
     await expectConfiguration(zstack, present, {
       rows: ['ZST-30', 'ZST-42', ...(cluster.target.twin ? ['ZST-43'] : [])],

@@ -4,10 +4,9 @@ import {
   currentConfiguration,
   expectImage,
   expectNoSuite,
-  expectSaid,
   expectStopped,
+  expectUninstallWarns,
   hostLate,
-  parseUninstall,
   uninstall,
 } from 'haywire/zstack'
 
@@ -29,11 +28,7 @@ export default scenario(
     const configuration = await currentConfiguration(zstack, primary)
 
     t.stage('observe')
-    await expectSaid(zstack, primary, 'zsha uninstall', {
-      parse: parseUninstall,
-      promised: { nodes: [] },
-      rows: ['ZST-48'],
-    })
+    await expectUninstallWarns(zstack, primary, { rows: ['ZST-48'] })
     await zstack.expectHealthy(primary, { rows: ['ZST-48'] })
     await expectStopped(zstack, primary, { rows: ['ZST-49'] })
     await uninstall(zstack, primary, { rows: ['ZST-49'] })

@@ -10,12 +10,11 @@ import {
   expectOneVersion,
   expectRefused,
   expectRunsAgain,
-  expectSaid,
   expectStopped,
+  expectWritten,
   hostLate,
   install,
   installer,
-  parseWritten,
   reimport,
   sharedVolume,
   spareBridge,
@@ -73,6 +72,7 @@ export default scenario(
       const { command, called } = installer(zstack)
       t.stage('observe')
       await expectRefused(zstack, node, command, { called, files: { [what]: { ...configuration, ...change } }, rows })
+      await expectConfiguration(zstack, configuration, { rows })
     }
     await refused(message('step.too-small', 'too few CPUs'), { CPU: 3 }, ['ZST-15'])
 
@@ -104,10 +104,8 @@ export default scenario(
     await expectConfiguration(zstack, edited, { rows: ['ZST-25'] })
     await reimport(zstack, node, configuration, { rows: ['ZST-35'] })
 
-    const file = '/tmp/current.config.json'
-    await expectSaid(zstack, node, 'zsha export-config', {
-      parse: parseWritten,
-      promised: { file },
+    const { path: file } = await expectWritten(zstack, node, 'zsha export-config', {
+      path: '/tmp/current.config.json',
       rows: ['ZST-35'],
     })
     await expectStopped(zstack, node, { rows: ['ZST-35'] })

@@ -4,9 +4,9 @@ import {
   importConfig,
   currentConfiguration,
   diskGrowth,
+  expectDone,
   expectFirstPassword,
   expectRefused,
-  expectSaid,
   hostLate,
   parseReset,
   plannedGap,
@@ -44,13 +44,13 @@ export default scenario(
     await using changed = await cluster.inject(vmPassword(primary))
     await expectFirstPassword(zstack, node, { accepted: false, rows: ['ZST-45'] })
     // If the configuration already allows the reset, the command would really reset the password.
-    if (present.AllowResetRootPassword !== true) {
+    if (!present.AllowResetRootPassword) {
       await expectRefused(zstack, node, 'zsha reset-MNVM-password', { rows: ['ZST-47'] })
       await expectFirstPassword(zstack, node, { accepted: false, rows: ['ZST-47'] })
     }
 
     await using allowed = await cluster.inject(importConfig(node, { AllowResetRootPassword: true }))
-    await expectSaid(zstack, node, 'zsha reset-MNVM-password', {
+    await expectDone(zstack, node, 'zsha reset-MNVM-password', {
       parse: parseReset,
       promised: { domain: /^[0-9a-f-]{36}$/ },
       rows: ['ZST-46'],

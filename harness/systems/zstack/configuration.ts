@@ -1,15 +1,19 @@
 // Reads the configuration of management-node HA from `zsha status-conf`, so that a run can detect changes to it.
 import { firstAnswer, type Configuration } from '../contract/configuration.ts'
-import { printedStatus } from './access/printed-status.ts'
-import { nodeState } from './node-state.ts'
+import { ifChecked } from '../../unreadable.ts'
+import { readFacts } from '../shared/facts/read-facts.ts'
+import { statusOrigin } from './access/printed-status.ts'
+import { configurationFact } from './facts/configuration.ts'
+import { configurationLines } from './node-state.ts'
 
 export const configuration: Configuration = {
   read: (access, signal) =>
     firstAnswer(
       access.target,
       async node => {
-        const printed = await printedStatus(access, node, signal, 'zsha status-conf')
-        return nodeState.read(() => printed.split('\n'), access.target).configuration as string[]
+        const origin = statusOrigin({ access, node, signal }, 'zsha status-conf')
+        const shown = await readFacts({ configuration: configurationFact }, origin)
+        return configurationLines(ifChecked(() => shown.configuration))
       },
       signal,
     ),

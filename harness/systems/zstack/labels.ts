@@ -91,6 +91,13 @@ export const words = {
   agentLog: { is: '/var/log/zstack/zstack-kvmagent.log', source: `${utility}, kvmagent/kdaemon.py` },
 } satisfies Words
 
+/** With those that the released type `ZstackWording` does not have. */
+export const allWords = {
+  ...words,
+  // the management VM in `virsh list`
+  vmDomain: { is: 'ZStack Management Node VM', source: `${manual}, 1.2.8` },
+} satisfies Words
+
 export type ZstackWording = Wording<typeof words>
 
 export function wordingFor(target: Pick<Target, 'words'>): ZstackWording {

@@ -3,7 +3,7 @@ import type { SampleEvent } from '../../history/history.ts'
 import { listed, message } from '../../message.ts'
 import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
 import { called } from './endpoints.ts'
-import type { ZshaWord } from './access/console.ts'
+import type { ConsoleSample } from './probes/console.ts'
 import { zones } from './workload/writes.ts'
 import type { PlatformWord } from './access/platform.ts'
 
@@ -39,7 +39,7 @@ function console({ node = '', value, error }: SampleEvent): Lane {
     by: `by zsha on ${node}`,
   } as const
   if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-answer', 'no answer'), more: error }
-  const { runsOn, services, alive } = value as ZshaWord
+  const { runsOn, services, alive, without } = value as ConsoleSample
   return {
     ...lane,
     style: runsOn.length === 1 ? 'good' : 'bad',
@@ -48,7 +48,7 @@ function console({ node = '', value, error }: SampleEvent): Lane {
         ? message('state.nowhere', 'nowhere')
         : message('state.on-node', 'on {node}', { node: listed(runsOn) }),
     ...(runsOn.length === 1 ? { holder: runsOn[0] } : {}),
-    more: `HA services on ${services.join(', ') || 'no node'}${alive ? `; alive: ${alive.join(', ')}` : ''}`,
+    more: `HA services ${without?.services ?? `on ${services.join(', ') || 'no node'}`}${alive ? `; alive: ${alive.join(', ')}` : ''}`,
   }
 }
 

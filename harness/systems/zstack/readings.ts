@@ -4,14 +4,17 @@ import type { Reading } from '../contract/reading.ts'
 import { dateHeader, readDateHeader } from '../shared/service-clock.ts'
 import { loggedIn } from './access/api.ts'
 import { endpointsOf } from './endpoints.ts'
+import { configurationRead } from './facts/configuration.ts'
+import { statusRead } from './facts/status.ts'
+import { versionRead } from './facts/version.ts'
 import type { ZstackTarget } from './target.ts'
 import { words } from './labels.ts'
 import type { Found } from './readings/results.ts'
 import { pages } from './readings/pages.ts'
-import { readStatus, readConfiguration, readLogs, readService, readMounts } from './readings/nodes.ts'
+import { readStatus, readConfiguration, readLogs, readService, readMounts, readVersion } from './readings/nodes.ts'
 import { readSettings, readLists, readVms } from './readings/api.ts'
 
-export const configurationRead = 'zsha-configuration'
+export { configurationRead }
 /** What a scenario needs if it has to find Consul's systemd unit. */
 export const consulUnitRead = 'consul-unit'
 /** What a scenario needs if it has to find the process of the HA daemon. */
@@ -27,7 +30,7 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
   return [
     ...target.nodes.flatMap(({ name: node, root }): Reading<ZstackTarget>[] => [
       {
-        name: 'zsha-status',
+        name: statusRead,
         called: 'zsha status',
         source: words.runningOn.source,
         sameDuringLoss: /Running On|IP$/,
@@ -41,6 +44,14 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
         sameDuringLoss: true,
         node,
         read: found => readConfiguration(node, found),
+      },
+      {
+        name: versionRead,
+        called: 'zsha -v',
+        source: 'ZStack, high availability of the management VM on shared file systems, 3.3',
+        factless: true,
+        node,
+        read: found => readVersion(node, found),
       },
       ...(root
         ? [

@@ -2,7 +2,8 @@
 import { shownAt } from '../../access/browser/tab.ts'
 import type { Introduction, Setup } from '../contract/setup.ts'
 import { ZstackGui } from './access/gui.ts'
-import { parseStatus } from './parse/status.ts'
+import { addressesIn, runningCopies, serviceRows } from './facts/rows.ts'
+import { Sections } from './facts/sections.ts'
 import { consoleLimitMs, printedStatus } from './access/printed-status.ts'
 import type { ZstackTarget } from './target.ts'
 
@@ -50,17 +51,20 @@ export function introduction(
   status: string,
   { management, all }: { management: string; /** All of this node's addresses. */ all: readonly string[] },
 ): Introduction {
-  const { managementVm, services, managementAddress } = parseStatus(status)
+  const target = { nodes: [], words: {} }
+  const sections = new Sections(status, target)
+  const services = serviceRows(sections, target)
+  const [managementAddress] = addressesIn(sections.optional('managementAddress')?.join('\n') ?? '')
   const own = services.find(({ address }) => address === management || all.includes(address))
   const network = own === undefined || own.address === management ? 'management' : 'storage'
   return {
-    role: managementVm.some(({ node }) => node === own?.address)
+    role: runningCopies(sections, target).includes(own?.address ?? '')
       ? 'runs the management VM'
       : 'does not run the management VM',
     ...(own ? { name: own.name } : {}),
     others: services
       .filter(service => service !== own)
       .map(({ name, address }) => ({ name, addresses: { [network]: address } })),
-    ...(managementAddress === null ? {} : { own: { 'managementVm.address': managementAddress } }),
+    ...(managementAddress === undefined ? {} : { own: { 'managementVm.address': managementAddress } }),
   }
 }

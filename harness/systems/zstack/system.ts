@@ -22,6 +22,7 @@ import { importConfigKind } from './faults/import-config.ts'
 import { haltVmKind } from './faults/halt-vm.ts'
 import { virshDestroyKind } from './faults/virsh-destroy.ts'
 import { vmPasswordKind } from './faults/vm-password.ts'
+import { facts } from './facts/index.ts'
 import { ZstackGui } from './access/gui.ts'
 import { held } from './held.ts'
 import { health } from './health.ts'
@@ -38,7 +39,7 @@ import { setup } from './setup.ts'
 import { zstackTargetSchema } from './target-schema.ts'
 import type { ZstackTarget } from './target.ts'
 import { presentation } from './presentation.ts'
-import { wordingFor, words } from './labels.ts'
+import { allWords, wordingFor } from './labels.ts'
 import { ZstackZones } from './workload/zones.ts'
 
 export const zstack = systemWith<Zstack, ZstackTarget>({
@@ -53,12 +54,14 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
   described: ({ managementVm }) => `management VM ${managementVm.address}`,
   record: { script: join(import.meta.dirname, 'on-node/flight-look.py'), options: () => ({}) },
   log: productLog,
-  words,
+  words: allWords,
   webUi(target) {
     const { account: username, password, logIn: send } = wordingFor(target)
     return { ...target.managementVm, url: target.managementVm.ui, labels: { username, password, send } }
   },
   readings,
+  facts,
+  modelled: 'ZStack 3.0, with `zsha`',
   mayDiffer,
   residue: nodeState,
   configuration,
@@ -134,7 +137,7 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
     vm?.ssh ? { [managementVm]: { ssh: vm.ssh, login: 'root' } } : {},
   async open({ cluster, story, workload, browser, unique, willMake }) {
     const api = new ZstackApi(cluster.target)
-    const gui = new ZstackGui(cluster.target, browser)
+    const gui = new ZstackGui(cluster.target, browser, cluster.access)
     return {
       given: new Zstack({ cluster, story, workload, api, gui, unique, willMake }),
       async health(signal) {

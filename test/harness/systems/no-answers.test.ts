@@ -130,7 +130,8 @@ test.for([
   zshaStatus.replace(': running', ': Permission denied'),
   '>>>MN-VM Running On\n\n>>>Last MN-VM Start Record\n\n>>>ZStack HA Services Running On\n\nError: no leader\n',
 ])('ZStack: an error does not mean that the VM is stopped (%#)', async stdout => {
-  await expect(askConsole(answering({ stdout }), node, signal)).rejects.toThrow('zsha status gave no answer')
+  const runsOn = askConsole(answering({ stdout }), node, signal).then(word => word.runsOn)
+  await expect(runsOn).rejects.toThrow('Haywire cannot read the node that runs the management VM')
 })
 
 test.for(Object.entries(notRun))('ZStack: %s is not the expected refusal', async ([, result]) => {

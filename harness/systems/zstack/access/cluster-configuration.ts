@@ -1,15 +1,18 @@
 // Reads and imports the configuration of management-node HA through a node's console.
 import { createHash } from 'node:crypto'
 import type { Access } from '../../../access.ts'
-import { parseStatus } from '../parse/status.ts'
-import { consoleLimitMs, printedStatus } from './printed-status.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { readFacts } from '../../shared/facts/read-facts.ts'
+import { configurationFact } from '../facts/configuration.ts'
+import { consoleLimitMs, statusOrigin } from './printed-status.ts'
 
 /** The configuration of management-node HA, as a node's console prints it. */
 export type ClusterConfiguration = Record<string, unknown>
 
 export async function shownBy(access: Access, node: string, signal: AbortSignal): Promise<ClusterConfiguration> {
-  const { configuration } = parseStatus(await printedStatus(access, node, signal, 'zsha status-conf'), access.target)
-  if (configuration === null) throw new Error(`zsha status-conf on ${node} shows no configuration`)
+  const origin = statusOrigin({ access, node, signal }, 'zsha status-conf')
+  const { configuration } = await readFacts({ configuration: configurationFact }, origin)
+  if (configuration === null) throw new Unreadable(`zsha status-conf on ${node} shows no configuration`)
   return configuration
 }
 

@@ -1,12 +1,16 @@
-// Runs `zsha status` on a node, and translates the addresses in its output into node names.
+// Runs `zsha status` on a node, and reads its facts.
 import type { Access } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
-import type { Target } from '../../../target/target.ts'
-import { digestOf } from './cluster-configuration.ts'
-import { errorAboutVm, parseStatus } from '../parse/status.ts'
-import { printedStatus, type StatusCommand } from './printed-status.ts'
-import { wordingFor } from '../labels.ts'
-import { Unanswered } from '../../../access/unanswered.ts'
+import { attemptToRead, partlyReadable, Unreadable, unreadableIn } from '../../../unreadable.ts'
+import { readFacts } from '../../shared/facts/read-facts.ts'
+import { addressesIn, memberRows, serviceRows, type Member } from '../facts/rows.ts'
+import { Sections } from '../facts/sections.ts'
+import { nodeAt, statusFacts } from '../facts/status.ts'
+import { digestOf, shownBy } from './cluster-configuration.ts'
+import { printedStatus, statusOrigin, type StatusCommand } from './printed-status.ts'
+import { configurationFact } from '../facts/configuration.ts'
+
+export { nodeAt }
 
 /** A node's `zsha status`. Lists are in the target's node order; an unknown node comes last, as its address. */
 export interface ZshaWord {
@@ -22,70 +26,73 @@ export interface ZshaWord {
   configuration?: string
 }
 
-/** Runs the status command and parses its output. Rejects with NotUnderstood if the output cannot be parsed. */
+type Listed = Pick<Member, 'address' | 'name'>
+
+/** A field that Haywire cannot read throws `Unreadable` when it is used. Rejects with that if it can read none. */
 export async function askConsole(
   access: Access,
   node: NodeLike,
   signal: AbortSignal,
-  command?: StatusCommand,
+  command: StatusCommand = 'zsha status',
 ): Promise<ZshaWord> {
-  return wordOf(await printedStatus(access, nameOf(node), signal, command), access.target)
+  const { target } = access
+  const at = { access, node: nameOf(node), signal }
+  const facts = statusFacts(target)
+  if (command === 'zsha status') return requireSome(await readFacts(facts, statusOrigin(at, command)))
+  // An owner's selector is meant for the output of `zsha status`, and could also match in the configuration.
+  const isReplaced = Object.values(facts).some(({ name }) => target.readings?.[name])
+  const origin = statusOrigin(at, command)
+  const [word, shown] = await Promise.all([
+    readFacts(facts, isReplaced ? statusOrigin(at, 'zsha status') : origin),
+    readFacts({ configuration: configurationFact }, origin),
+  ])
+  const configuration = attemptToRead(() => shown.configuration)
+  if (configuration === null || configuration instanceof Unreadable) return requireSome(word)
+  return Object.assign(requireSome(word), { configuration: digestOf(configuration) })
 }
 
-/** Returns the address and the name by which zsha knows a node, which may differ from those in the target file. */
+/**
+ * Returns the address and the name by which zsha knows a node, which may differ from those in the target file. Rejects
+ * unless `zsha status`, or else the configuration, lists the node exactly once.
+ */
 export async function addressedAs(
   access: Access,
   asked: string,
   node: string,
   signal: AbortSignal,
 ): Promise<{ address: string; name: string }> {
-  const { services, members } = parseStatus(await printedStatus(access, asked, signal), access.target)
-  // A lost node stays in consul's member list.
-  const known = [
-    ...services,
-    ...(members ?? []).map(({ node, address }) => ({ name: node, address: address.replace(/:\d+$/, '') })),
+  const { target } = access
+  const sections = new Sections(await printedStatus(access, asked, signal), target)
+  const lists: (Listed[] | Unreadable)[] = [
+    attemptToRead(() => serviceRows(sections, target)),
+    // A lost node stays in consul's member list.
+    attemptToRead(() => memberRows(sections.optional('members') ?? [], target)),
   ]
-  const found = known.find(({ address }) => nodeAt(access.target, address) === node)
-  if (!found) throw new Error(`zsha status on ${asked} does not list ${node}`)
-  return found
-}
-
-export function wordOf(transcript: string, target: Pick<Target, 'nodes' | 'words'>): ZshaWord {
-  const wording = wordingFor(target)
-  const { managementVm, services, members, hostIo, configuration, errors } = parseStatus(transcript, target)
-  const running = managementVm.filter(({ state }) => wording.running.includes(state))
-  // A list that is empty because of an error does not mean that nothing runs.
-  const error = running.length === 0 && (errorAboutVm(transcript, target) ?? (services.length === 0 && errors?.[0]))
-  if (error) throw new Unanswered('zsha status', error)
-  const alive = members?.filter(({ status }) => status === 'alive')
-  return {
-    runsOn: called(
-      running.map(({ node }) => node),
-      target,
-    ),
-    services: called(
-      services.map(({ address }) => address),
-      target,
-    ),
-    alive: alive
-      ? called(
-          alive.map(({ address }) => address.replace(/:\d+$/, '')),
-          target,
-        )
-      : null,
-    hostIo: hostIo !== null && wording.hostIoWorks.includes(hostIo) ? 'done.' : hostIo,
-    ...(configuration ? { configuration: digestOf(configuration) } : {}),
+  const isIt = ({ address }: Listed): boolean => nodeAt(target, address) === node
+  let found = lists.map(rows => (rows instanceof Unreadable ? [] : rows.filter(isIt))).find(({ length }) => length > 0)
+  if (lists[0] instanceof Unreadable || (!found && (lists[1] instanceof Unreadable || sections.hasUnknown)))
+    found = configuredNodes((await shownBy(access, asked, signal)).Node).filter(isIt)
+  const [only, second] = found ?? []
+  if (!only) throw new Error(`zsha status on ${asked} does not list ${node}`)
+  const unclear = (): never => {
+    throw new Unreadable(`zsha on ${asked} does not show exactly one address and name for ${node}`)
   }
+  if (second) unclear()
+  const { address, name = '' } = only
+  return partlyReadable({ address: () => address, name: () => (/^\w[\w.-]*$/.test(name) ? name : unclear()) })
 }
 
-/** Converts addresses to node names and sorts them, because consul's order changes as members come and go. */
-function called(addresses: string[], target: Pick<Target, 'nodes'>): string[] {
-  const places = target.nodes.map(({ name }) => name)
-  const placeOf = (name: string): number => (places.includes(name) ? places.indexOf(name) : places.length)
-  return addresses.map(address => nodeAt(target, address) ?? address).toSorted((a, b) => placeOf(a) - placeOf(b))
+function requireSome(word: ZshaWord): ZshaWord {
+  const reasons = unreadableIn(word)
+  const reason = reasons.find(({ isLeftOut }) => !isLeftOut)
+  if (reason && reasons.length === Object.keys(word).length) throw reason
+  return word
 }
 
-/** Finds a node by its name or any of its addresses. */
-export function nodeAt({ nodes }: Pick<Target, 'nodes'>, address: string): string | undefined {
-  return nodes.find(({ name, addresses }) => name === address || Object.values(addresses).includes(address))?.name
+/** Each entry is an address and a name: `192.168.255.205 nfs-1`. */
+function configuredNodes(entries: unknown): Listed[] {
+  return (Array.isArray(entries) ? entries : []).flatMap(entry => {
+    const [first = '', name] = String(entry).trim().split(/\s+/)
+    return addressesIn(first).map(address => ({ address, name }))
+  })
 }

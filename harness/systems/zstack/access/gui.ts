@@ -2,10 +2,20 @@
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { PageReader } from '../../../access/browser/page-reader.ts'
 import type { Seen } from '../../../access/browser/page-query.ts'
+import { wordsOf } from '../../../access/browser/secrets-on-page.ts'
+import type { Access } from '../../../access.ts'
+import type { Output } from '../../../source-result.ts'
+import { shownOutputOf } from '../../../sources/page/whole-page.ts'
+import { hasOwnOutput } from '../../../target/keys/readings.ts'
+import { NotObserved } from '../../../time/eventually.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { readFacts } from '../../shared/facts/read-facts.ts'
+import { excerptOf } from '../../shared/facts/repair.ts'
+import { hostFacts, hostRows, hostsOf, hostsPageRead } from '../facts/hosts-page.ts'
 import { NoPage, Tab } from '../../../access/browser/tab.ts'
 import { nodeAt } from './console.ts'
 import { hostsPage, leadsTo, open } from './menu.ts'
-import { statesIn, statusesIn, wordIn, type Host } from './hosts.ts'
+import { statesIn, statusesIn, type Host } from './hosts.ts'
 import type { ZstackTarget } from '../target.ts'
 import { anyOf, wordingFor, type ZstackWording } from '../labels.ts'
 import { GuiLogin } from '../../../access/browser/gui-login.ts'
@@ -13,29 +23,39 @@ import { sendLogin } from './login.ts'
 import { logOut, logoutLimitMs } from '../../../access/browser/logout.ts'
 import { aborted, limited } from '../../../time/deadline.ts'
 
+/** The pages and actions that have worked in a browser. If one fails later, its wording is not the cause. */
+const understood = new WeakMap<KeptBrowser, Set<string>>()
+
 export class ZstackGui {
   readonly wording: ZstackWording
   readonly #target: ZstackTarget
   readonly #tab: Tab
   readonly #browser: KeptBrowser
+  readonly #access: Pick<Access, 'readSource'> | undefined
   #closing: Promise<void> | undefined
   /** Never resend a wrong password: the platform would demand a verification code. */
   readonly #login = new GuiLogin({ rejectionIsFinal: true })
 
-  constructor(target: ZstackTarget, browser: KeptBrowser) {
+  /** `access` reads the sources that the target file has in place of a page. */
+  constructor(target: ZstackTarget, browser: KeptBrowser, access?: Pick<Access, 'readSource'>) {
+    this.#access = access
     this.wording = wordingFor(target)
     this.#target = target
     this.#browser = browser
     this.#tab = new Tab(browser)
   }
 
+  /** A state or status that Haywire cannot read throws `Unreadable` when it is used. */
   async hosts(signal: AbortSignal): Promise<Host[]> {
-    return this.visit(async reader => {
-      const rows = (seen: Seen) => seen.rows(this.#columns)?.filter(({ address }) => address !== '')
-      if ((await this.#inside(reader, signal)) !== 'hosts') await open(reader, hostsPage(this.wording), signal)
-      const found = await reader.until('the hosts', seen => (rows(seen)?.length ? rows(seen) : undefined), signal)
-      return found.map(row => this.#host(row))
-    }, signal)
+    const target = this.#target
+    const facts = hostFacts(target)
+    const entries = Object.values(facts).flatMap(({ name }) => target.readings?.[name] ?? [])
+    if (![0, Object.keys(facts).length].includes(entries.filter(hasOwnOutput).length))
+      throw new Unreadable(`the columns of the hosts need one source: put it under \`readings.${hostsPageRead}\``)
+    const access = { target, readSource: this.#access?.readSource?.bind(this.#access) }
+    const ask = (): Promise<{ raw: Seen; output: Output }> =>
+      this.visit(reader => this.#hostsPage(reader, entries.length > 0, signal), signal, 'the page of hosts')
+    return hostsOf(await readFacts(facts, { access, signal, ask }))
   }
 
   /** Finds the headings of the host table's columns from the values in them. */
@@ -70,16 +90,26 @@ export class ZstackGui {
 
   /**
    * Logs in if necessary and runs `work`. Reloads the page every time, because an open page keeps showing data from a
-   * VM that has since stopped.
+   * VM that has since stopped. If the work that is `called` so has never succeeded, and the page has a text but not the
+   * expected labels, this rejects with `Unreadable`.
    */
-  visit<T>(work: (reader: PageReader) => Promise<T>, signal: AbortSignal): Promise<T> {
+  visit<T>(work: (reader: PageReader) => Promise<T>, signal: AbortSignal, called?: string): Promise<T> {
+    const known = understood.get(this.#browser) ?? new Set()
+    understood.set(this.#browser, known)
     return this.#tab.attempt(async () => {
-      const reader = await this.#load(signal)
-      if ((await this.#loginState(reader, signal)) === 'logged in') return work(reader)
-      await this.#logIn(reader, signal)
-      if (!this.#tab.hasKeptConnection) return work(reader)
-      await this.#tab.close()
-      return work(await this.#load(signal))
+      let reader = await this.#load(signal)
+      try {
+        if ((await this.#loginState(reader, signal)) === 'logged out') {
+          await this.#logIn(reader, signal)
+          if (this.#tab.hasKeptConnection) reader = await this.#tab.close().then(() => this.#load(signal))
+        }
+        const result = await work(reader)
+        if (called !== undefined) known.add(called)
+        return result
+      } catch (error) {
+        if (called === undefined || known.has(called) || !(error instanceof NotObserved) || error.unseen) throw error
+        throw notUnderstood(called, error, await reader.look(signal)) ?? error
+      }
     }, signal)
   }
 
@@ -135,23 +165,40 @@ export class ZstackGui {
     await this.#tab.keepCookies()
   }
 
-  #inside(reader: PageReader, signal: AbortSignal): Promise<'hosts' | 'menu'> {
-    return reader.until(
+  async #hostsPage(reader: PageReader, hasEntry: boolean, signal: AbortSignal): Promise<{ raw: Seen; output: Output }> {
+    const target = this.#target
+    const rowsIn = (seen: Seen): unknown[] | undefined =>
+      hostRows(seen, 'statusColumn', target) ?? hostRows(seen, 'stateColumn', target)
+    const isOpen = await reader.until(
       'the menu',
-      seen => (seen.rows(this.#columns) ? 'hosts' : leadsTo(hostsPage(this.wording), seen) ? 'menu' : undefined),
+      seen => (rowsIn(seen) ? true : leadsTo(hostsPage(this.wording), seen) ? false : undefined),
       signal,
     )
+    if (!isOpen) await open(reader, hostsPage(this.wording), signal)
+    let hasHeadings = false
+    const isDrawn = (seen: Seen): boolean => {
+      const rows = rowsIn(seen)
+      hasHeadings = rows !== undefined
+      if (rows) return rows.length > 0
+      return target.nodes.every(({ addresses }) => Object.values(addresses).some(address => seen.shows(address)))
+    }
+    const raw = await reader
+      .until('the hosts', seen => (isDrawn(seen) ? seen : undefined), signal)
+      .catch((error: unknown) => {
+        throw hasHeadings && error instanceof NotObserved ? new NoPage('the table of hosts stays empty') : error
+      })
+    // Only a selector needs the layout, which takes a second look.
+    if (!hasEntry) return { raw, output: { text: wordsOf(raw) } }
+    return { raw, output: shownOutputOf(await reader.untilDisplayed('the hosts', () => true, signal)) }
   }
+}
 
-  get #columns() {
-    const { hostAddress, stateColumn, statusColumn } = this.wording
-    return { address: anyOf(hostAddress), enabled: anyOf(stateColumn), ready: anyOf(statusColumn) }
-  }
-
-  #host({ address, enabled, ready }: Record<'address' | 'enabled' | 'ready', string>): Host {
-    const state = wordIn(statesIn(this.wording), enabled)
-    const status = wordIn(statusesIn(this.wording), ready)
-    if (!state || !status) throw new NoPage(`the host ${address} is shown as ${JSON.stringify([enabled, ready])}`)
-    return { node: nodeAt(this.#target, address) ?? address, state, status }
-  }
+/** Undefined if the page is blank or shows an error: then it has failed. */
+function notUnderstood(called: string, error: NotObserved, seen: Seen): Unreadable | undefined {
+  const text = wordsOf(seen)
+  if (text.trim() === '' || seen.phrases.some(({ role }) => role === 'alert')) return undefined
+  const repair = [...excerptOf(text), 'If the page has other words, set them in `labels` in the target file.'].join(
+    '\n',
+  )
+  return new Unreadable(`Haywire does not understand ${called}: ${error.message.split('\n')[0]}`, { repair })
 }

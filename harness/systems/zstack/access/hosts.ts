@@ -1,7 +1,7 @@
 // The platform's view of its hosts: their administrative state and their connection status.
 import { longTimeouts } from '../../../access/http/exchange.ts'
 import type { ZstackApi } from './api.ts'
-import { nodeAt } from './console.ts'
+import { nodeAt } from '../facts/status.ts'
 import type { ZstackTarget } from '../target.ts'
 import { anyOf, type ZstackWording } from '../labels.ts'
 
@@ -54,10 +54,10 @@ export function statusesIn(wording: ZstackWording): Record<Host['status'], RegEx
   }
 }
 
-/** Returns the key whose pattern matches the cell, or undefined unless exactly one matches. */
+/** Returns the key whose pattern matches all words of the cell, or undefined unless exactly one matches. */
 export function wordIn<Word extends string>(words: Record<Word, RegExp>, cell: string): Word | undefined {
   const found = (Object.keys(words) as Word[]).filter(word =>
-    new RegExp(`(?:^|[^\\p{L}])(?:${words[word].source})$`, 'u').test(cell.trim()),
+    new RegExp(`^[^\\p{L}]*(?:${words[word].source})[^\\p{L}\\d?]*$`, 'iu').test(cell.trim()),
   )
   return found.length === 1 ? found[0] : undefined
 }

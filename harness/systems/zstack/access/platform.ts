@@ -1,5 +1,6 @@
 // Reads the business VMs, their hosts and the global HA switch from the platform's API.
 import { longTimeouts } from '../../../access/http/exchange.ts'
+import { Unreadable } from '../../../unreadable.ts'
 import type { ZstackApi } from './api.ts'
 import { hostOf, hostsIn, type Host } from './hosts.ts'
 import type { ZstackTarget } from '../target.ts'
@@ -55,6 +56,11 @@ export async function readSetting(
   return found.value
 }
 
+function isOn(haSwitch: string): boolean {
+  if (!/^(?:true|false)$/i.test(haSwitch)) throw new Unreadable(`the HA switch is ${JSON.stringify(haSwitch)}`)
+  return haSwitch.toLowerCase() === 'true'
+}
+
 function withUniqueNames(vms: VmInventory[]): (VmInventory & Pick<BusinessVm, 'alike'>)[] {
   const names = Map.groupBy(vms, ({ name }) => name)
   return vms.map(vm =>
@@ -80,7 +86,7 @@ export function platformOf(
     )
     for (const { uuid } of ours) if (!levels.has(uuid)) levels.set(uuid, await api.levelOf(uuid, longTimeouts, signal))
     return {
-      haEnabled: haEnabled === 'true',
+      haEnabled: isOn(haEnabled),
       hosts: hosts.map(host => hostOf(target, host)),
       vms: ours.map(({ uuid, name, alike, state, hostUuid }) => {
         const host = hosts.find(host => host.uuid === hostUuid)

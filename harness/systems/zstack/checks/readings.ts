@@ -13,7 +13,7 @@ import {
 } from '../../../checks/analysis/evidence.ts'
 import { primariesBy, holdsOr, type RoleHistory } from '../../../checks/analysis/primaries.ts'
 import { roleSamplesOf, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
-import type { ZshaWord } from '../access/console.ts'
+import type { ConsoleSample } from '../probes/console.ts'
 import { startProbe } from '../probes/start.ts'
 
 /** The longest allowed gap between samples. Consoles are sampled every 5 s, and wait for unreachable nodes. */
@@ -84,7 +84,7 @@ function lastKnown(samples: ProbeReading<boolean>[], atFirst: boolean): boolean[
 }
 
 /** What each node's console said. */
-export const consolesOf = memoized((view): (Readings<ZshaWord> & { node: string })[] =>
+export const consolesOf = memoized((view): (Readings<ConsoleSample> & { node: string })[] =>
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: 'console', node }, readConsole) })),
 )
 
@@ -147,9 +147,9 @@ function readFlight(value: unknown): Flight | undefined {
   }
 }
 
-function readConsole(value: unknown): ZshaWord | undefined {
+function readConsole(value: unknown): ConsoleSample | undefined {
   if (!isRecord(value)) return undefined
-  const { runsOn, services, alive, hostIo, configuration } = value
+  const { runsOn, services, alive, hostIo, configuration, without } = value
   return isNames(runsOn) && isNames(services) && (alive === null || isNames(alive))
     ? {
         runsOn,
@@ -157,6 +157,7 @@ function readConsole(value: unknown): ZshaWord | undefined {
         alive,
         hostIo: typeof hostIo === 'string' ? hostIo : null,
         ...(typeof configuration === 'string' ? { configuration } : {}),
+        ...(isRecord(without) && { without }),
       }
     : undefined
 }

@@ -58,6 +58,7 @@ export const views: ViewsFacts = {
   ],
   missing: view => [
     ...webUiUnseen(view),
+    ...unreadMembers(view),
     ...nodesOf(view).flatMap(node => {
       const { readings = [], odd: invalid = [] } = consolesOf(view).find(console => console.node === node) ?? {}
       return [
@@ -68,8 +69,17 @@ export const views: ViewsFacts = {
   ],
 }
 
+/** The consoles may have disagreed, or shown a lost node as alive, in words that Haywire does not know. */
+function unreadMembers(view: ScenarioView): Finding[] {
+  return consolesOf(view).flatMap(({ node, readings }) => {
+    const unread = readings.find(({ value }) => value?.without?.alive === 'unreadable')
+    const why = `Haywire could not read the Consul members on ${node}. Add zsha-status.alive to \`readings\``
+    return unread ? finding(why, unread.t) : []
+  })
+}
+
 function webUiUnseen(view: ScenarioView): Finding[] {
-  if (lacks(view, 'hosts-page')) return []
+  if (['hosts-page', 'hosts-page.address', 'hosts-page.status'].some(name => lacks(view, name))) return []
   const { readings = [] } = hostsShown(view).find(({ surface }) => surface === 'the web UI') ?? {}
   const last = readings.at(-1)
   return last && readings.every(({ value }) => value === undefined)

@@ -1,5 +1,4 @@
 // The object that ZStack scenarios use to assert what the consoles, the web UI and the API show.
-import { AccessError } from '../../../access.ts'
 import { brisk } from '../../../access/http/exchange.ts'
 import type { Cluster, ClusterNode } from '../../../cluster.ts'
 import { say, shows, type Partially } from '../../../scenario/steps/matching.ts'
@@ -13,6 +12,8 @@ import { timeoutsFor, type Timeouts } from '../limits.ts'
 import { askConsole, type ZshaWord } from '../access/console.ts'
 import { statusPolling } from '../access/printed-status.ts'
 import type { ZstackGui } from '../access/gui.ts'
+import { volumeWorks } from '../facts/status.ts'
+import { attemptToRead, partlyReadable, Unreadable } from '../../../unreadable.ts'
 import { health } from '../health.ts'
 import type { Host, HostInventory } from '../access/hosts.ts'
 import { hostsPageRead } from '../readings/pages.ts'
@@ -112,10 +113,10 @@ export class Zstack {
         const word = await askConsole(this.cluster.access, node, signal)
         // Some versions do not print the state of the shared volume or the consul members.
         const unreported = (['hostIo', 'alive'] as const).find(
-          field => expected[field] !== undefined && word[field] === null,
+          field => expected[field] !== undefined && attemptToRead(() => word[field]) === null,
         )
-        if (unreported && expected[unreported] !== 'done.')
-          throw new AccessError('broken', `zsha status on ${node} does not report ${unreported}`)
+        if (unreported && expected[unreported] !== volumeWorks)
+          throw new Unreadable(`zsha status on ${node} does not show the ${statusWords[unreported]}`)
         // The console names nodes by their addresses.
         markJudged([/\b\d+(?:\.\d+){3}\b/, /Host I\/O|^done\./])
         return shows(inWords(word), inWords(unreported ? { ...expected, [unreported]: null } : expected))
@@ -129,7 +130,7 @@ export class Zstack {
     { by = primary, ...wait }: ExpectOptions & { by?: ClusterNode } = {},
   ): Promise<void> {
     const services = this.cluster.nodes.map(({ name }) => name)
-    return this.expectStatus(by, { runsOn: [primary.name], services, hostIo: 'done.' }, wait)
+    return this.expectStatus(by, { runsOn: [primary.name], services, hostIo: volumeWorks }, wait)
   }
 
   /** Expects all remaining nodes to agree that one of them runs the VM, and returns that node. */
@@ -170,8 +171,11 @@ export class Zstack {
         },
       },
     )
+    if (seen !== undefined) return this.cluster.node(seen)
+    // Later steps would judge a guessed node, or inject a fault there.
+    if (!on && this.story.doubt) throw this.story.doubt
     // There is no result in a dry run, or if the check is disabled.
-    return seen === undefined ? (on ?? by) : this.cluster.node(seen)
+    return on ?? by
   }
 
   /** Expects the web UI to show the given state for each host, keyed by node name. */
@@ -283,5 +287,6 @@ const statusWords: Record<keyof ZshaWord, string> = {
 }
 
 function inWords(status: Partially<ZshaWord>): object {
-  return Object.fromEntries(Object.entries(status).map(([key, value]) => [statusWords[key as keyof ZshaWord], value]))
+  const keys = Object.keys(status) as (keyof ZshaWord)[]
+  return partlyReadable(Object.fromEntries(keys.map(key => [statusWords[key], () => status[key]])))
 }

@@ -7,11 +7,11 @@ import type { ClusterConfiguration } from '../access/cluster-configuration.ts'
 import type { Zstack } from './expectations.ts'
 import { hostAt, hostsIn } from '../access/hosts.ts'
 import { parseInstall, parseUninstall } from '../parse/install.ts'
-import { parseVersion } from '../parse/sayings.ts'
-import { expectSaid, installer } from './zsha.ts'
+import { versionOn } from '../access/version.ts'
+import { expectDone, installer, requireKnownState } from './zsha.ts'
 
 /**
- * Installs the HA suite from one node onto all nodes, and expects the documented output. `file` names a file on that
+ * Installs the HA suite from one node onto all nodes, and expects that to succeed. `file` names a file on that
  * node that already holds the configuration. `by: 'zsha'` uses the installed program instead of the installer.
  */
 export async function install(
@@ -26,7 +26,7 @@ export async function install(
 ): Promise<void> {
   const { command, called } = installer(zstack, { by })
   const nodes = ((configuration.Node ?? []) as string[]).map(entry => entry.replace(/\s.*/, ''))
-  await expectSaid(zstack, from, file === undefined ? command : () => `${command()} ${file}`, {
+  await expectDone(zstack, from, file === undefined ? command : () => `${command()} ${file}`, {
     called,
     parse: parseInstall,
     promised: { nodes },
@@ -73,8 +73,8 @@ export async function expectOneVersion(
     async look(signal) {
       const found = await Promise.all(
         asked.map(async ({ node, program }) => {
-          const { stdout } = await cluster.access.console(node.name).run(`${program} -v`, { signal, timeoutMs: 20_000 })
-          return { who: `${program} on ${node}`, version: parseVersion(stdout).version }
+          const { version } = await versionOn({ access: cluster.access, node: node.name, signal }, program)
+          return { who: `${program} on ${node}`, version }
         }),
       )
       return {
@@ -88,7 +88,7 @@ export async function expectOneVersion(
 
 /** Removes the HA suite from all nodes with `zsha uninstall`. */
 export async function uninstall(zstack: Zstack, from: ClusterNode, { rows }: { rows: string[] }): Promise<void> {
-  await expectSaid(zstack, from, 'zsha uninstall --yes-i-really-really-mean-it', {
+  await expectDone(zstack, from, 'zsha uninstall --yes-i-really-really-mean-it', {
     parse: said => ({ everywhere: parseUninstall(said).nodes.length === zstack.cluster.nodes.length }),
     promised: { everywhere: true },
     rows,
@@ -97,6 +97,7 @@ export async function uninstall(zstack: Zstack, from: ClusterNode, { rows }: { r
 
 /** Replaces a node with a newly installed machine that has the same addresses but no HA suite. */
 export async function replace(zstack: Zstack, node: ClusterNode, rows: string[]): Promise<void> {
+  await requireKnownState(zstack)
   await zstack.story.expect(
     message('step.newly-installed-machine-in-place', 'replace {node} with a newly installed machine', { node }),
     {

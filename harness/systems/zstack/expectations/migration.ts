@@ -9,6 +9,11 @@ import { addressedAs, nodeAt } from '../access/console.ts'
 import type { Zstack } from './expectations.ts'
 import { migrate } from '../faults/migrate.ts'
 import { parseMigrate } from '../parse/migrate.ts'
+import { unlike } from '../../../scenario/steps/matching.ts'
+import { attemptToRead, Unreadable } from '../../../unreadable.ts'
+import { quoted } from '../../transcripts/transcript.ts'
+import { addressesIn, isError } from '../facts/rows.ts'
+import { notChecked, requireKnownState } from './zsha.ts'
 import { answered, completed } from '../../../access/unanswered.ts'
 
 /** The twin's VM has 128 MB of memory, which takes 5 s to copy. The rest is a margin for a busy test host. */
@@ -16,7 +21,9 @@ const twinMovesMs = 30_000
 /** The timeout for a migration that is refused or fails. zsha first waits for the destination node. */
 const refusalLimitMs = 60_000
 
-/** Live-migrates the management VM, and expects zsha to report success. */
+const complete = /\b100(?:\.0+)? *%/
+
+/** Live-migrates the management VM, and expects it on the destination. */
 export async function moveVm(
   zstack: Zstack,
   from: ClusterNode,
@@ -42,24 +49,27 @@ export async function moveVm(
     expected: `from ${from} to ${to}, 100 %${cluster.target.twin ? `, within ${sayMs(twinMovesMs)}` : ''}`,
     rows,
     async look() {
-      const said = parseMigrate(lease.said)
-      const observed =
-        'refused' in said
-          ? said.refused
-          : `from ${nodeAt(cluster.target, said.from)} to ${nodeAt(cluster.target, said.to)}, ${said.percent} %`
+      // The manual says "seconds" for a healthy 10 Gbit/s network. A real cluster's network speed is unknown.
+      if (cluster.target.twin && tookMs >= twinMovesMs) return unlike(undefined, `it took ${sayMs(tookMs)}`)
+      const said = attemptToRead(() => parseMigrate(lease.said))
+      // The next step shows whether the VM has moved.
+      if (said instanceof Unreadable || 'refused' in said)
+        throw notChecked(`zsha migrate printed ${quoted('refused' in said ? said.refused : lease.said.trim())}`)
+      const observed = `from ${nodeAt(cluster.target, said.from)} to ${nodeAt(cluster.target, said.to)}, ${said.percent} %`
       return {
-        value: said,
-        // The manual says "seconds" for a healthy 10 Gbit/s network. A real cluster's network speed is unknown.
-        satisfied: observed === `from ${from} to ${to}, 100 %` && (!cluster.target.twin || tookMs < twinMovesMs),
+        value: undefined,
+        satisfied: observed === `from ${from} to ${to}, 100 %`,
         observed: `${observed}, after ${sayMs(tookMs)}`,
       }
     },
     evidence: async () => [story.keepText(`zsha migrate on ${on}`, lease.said)],
   })
   await zstack.expectOn(to, { by: from, within: zstack.timeouts.shown, rows })
+  // Later steps take the node for empty, and may shut it down.
+  if (story.doubt) throw story.doubt
 }
 
-/** Expects zsha to refuse the migration, with output that matches `words` if given, and the VM to stay. */
+/** Expects zsha to refuse the migration, and the VM to stay. If the output lacks `words`, they are not checked. */
 export async function expectMigrationRefused(
   zstack: Zstack,
   primary: ClusterNode,
@@ -70,7 +80,7 @@ export async function expectMigrationRefused(
     message('step.zsha-migrate', 'zsha migrate on {node} to {to}', { node: primary, to: nested(called) }),
     {
       check: 'console-as-documented',
-      expected: `refused${words ? `: ${words.source}` : ''}`,
+      expected: 'refused',
       rows,
       acts: true,
       async look(signal) {
@@ -81,8 +91,9 @@ export async function expectMigrationRefused(
         const transcript = answered(`zsha migrate on ${primary}`, stdout + stderr)
         return {
           value: transcript,
-          satisfied: code !== 0 && !transcript.includes('[100 %]') && (!words || words.test(transcript)),
+          satisfied: code !== 0 && !complete.test(transcript),
           observed: `${transcript.trim()} (exit code ${code})`,
+          leftOut: words?.test(transcript) === false ? [notChecked(`the reason is not ${String(words)}`)] : [],
         }
       },
     },
@@ -96,32 +107,48 @@ interface Moving {
 }
 
 /** Starts a live migration and returns as soon as it is in progress. Returns undefined in a dry run. */
-export async function beginToMove(
-  { cluster: { access }, story }: Zstack,
-  from: ClusterNode,
-  to: ClusterNode,
-): Promise<Moving | undefined> {
-  return story.expect(message('step.zsha-migrate', 'zsha migrate on {node} to {to}', { node: from, to: to }), {
-    check: 'console-as-documented',
-    expected: 'the migration starts',
-    acts: true,
-    async look(signal): Promise<PollResult<Moving>> {
-      const { address } = await addressedAs(access, from.name, to.name, signal)
-      const lines: string[] = []
-      const begun = Promise.withResolvers<void>()
-      const command = await access.console(from.name).stream(`zsha migrate ${address} 2>&1`, {
-        signal: story.signal,
-        onLine(line) {
-          lines.push(line)
-          begun.resolve()
-        },
-      })
-      const ended = command.ended.then(({ code }) => ({ code, transcript: lines.join('\n') }))
-      await Promise.race([begun.promise, ended])
-      const observed = lines[0] ?? 'no output'
-      return { value: { ended }, satisfied: observed.startsWith('Migrate from '), observed }
+export async function beginToMove(zstack: Zstack, from: ClusterNode, to: ClusterNode): Promise<Moving | undefined> {
+  const { story } = zstack
+  const { access } = zstack.cluster
+  await requireKnownState(zstack)
+  const moving = await story.expect(
+    message('step.zsha-migrate', 'zsha migrate on {node} to {to}', { node: from, to: to }),
+    {
+      check: 'console-as-documented',
+      expected: 'the migration starts',
+      acts: true,
+      async look(signal): Promise<PollResult<Moving>> {
+        const { address } = await addressedAs(access, from.name, to.name, signal)
+        const lines: string[] = []
+        const namesRoute = (line: string): boolean =>
+          !isError(line) &&
+          addressesIn(line)
+            .map(one => nodeAt(access.target, one))
+            .join() === [from, to].join()
+        const begun = Promise.withResolvers<void>()
+        const command = await access.console(from.name).stream(`zsha migrate ${address} 2>&1`, {
+          signal: story.signal,
+          onLine(line) {
+            lines.push(line)
+            if (namesRoute(line)) begun.resolve()
+          },
+        })
+        const ended = command.ended.then(({ code }) => ({ code, transcript: lines.join('\n') }))
+        const early = await Promise.race([begun.promise, ended])
+        const route = lines.find(namesRoute)
+        if (route === undefined && early?.code === 0)
+          throw new Unreadable(`zsha migrate has ended, and no line showed its start: ${quoted(early.transcript)}`)
+        return {
+          value: { ended },
+          satisfied: route !== undefined,
+          observed: route ?? (lines.join('\n') || 'no output'),
+        }
+      },
     },
-  })
+  )
+  // There is no migration to interrupt.
+  if (story.doubt) throw story.doubt
+  return moving
 }
 
 /** Expects the migration from `beginToMove` to fail, and the VM to stay on its node. */
@@ -141,8 +168,9 @@ export async function expectStays(zstack: Zstack, primary: ClusterNode, moving: 
         if (!moving) throw new Error('the migration was never started')
         const { code, ...said } = await moving.ended
         transcript = said.transcript
-        if (transcript.includes('[100 %]'))
-          throw new AccessError('broken', 'the migration finished before the power loss')
+        if (complete.test(transcript)) throw new AccessError('broken', 'the migration finished before the power loss')
+        if (code === 0 && !/\d *%/.test(transcript))
+          throw new AccessError('broken', 'the migration may have finished before the power loss')
         return {
           value: code,
           satisfied: code !== 0,

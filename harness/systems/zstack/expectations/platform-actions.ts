@@ -12,6 +12,7 @@ import { haSwitchPath, type BusinessVm } from '../access/platform.ts'
 import { hostsPageRead, settingsPageRead, vmsPageRead } from '../readings/pages.ts'
 import { changeHosts, setHaSwitch, startVm } from '../access/web-work.ts'
 import { byLevel, expectPlatform, expectVm } from './business-vms.ts'
+import { Unreadable } from '../../../unreadable.ts'
 import { Unanswered } from '../../../access/unanswered.ts'
 
 /** Sets a VM's HA level to NeverStop and back to None, and expects the platform to report each change. */
@@ -156,13 +157,19 @@ async function act(
     acts: true,
     action: work.action,
     look: async signal => {
-      if (cluster.target.unwatched?.[page] === undefined) await work.onPage(signal)
-      else
-        await Promise.all(
+      const byApi = async (): Promise<unknown> =>
+        Promise.all(
           (await work.byApi(signal)).map(([path, body]) =>
             api.change('PUT', `${path}/actions`, body, longTimeouts, movingMs),
           ),
         )
+      if (cluster.target.unwatched?.[page] !== undefined) await byApi()
+      else
+        await work.onPage(signal).catch(async (error: unknown) => {
+          // The next steps expect the effect, and would blame the cluster.
+          if (error instanceof Unreadable) await byApi()
+          throw error
+        })
       return { value: true, satisfied: true, observed: 'done' }
     },
   })

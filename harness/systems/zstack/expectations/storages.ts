@@ -1,6 +1,7 @@
 // Assertions about the platform's storages.
 import { quote } from '../../../access.ts'
 import { message } from '../../../message.ts'
+import { Unreadable } from '../../../unreadable.ts'
 import type { ClusterConfiguration } from '../access/cluster-configuration.ts'
 import type { Zstack } from './expectations.ts'
 import { statusesIn, wordIn } from '../access/hosts.ts'
@@ -20,10 +21,14 @@ export async function expectStorages({ gui, story, timeouts }: Zstack, { rows }:
       every: '1s',
       look: async signal => {
         const found = await storagesIn(gui, signal)
+        const statuses = found.map(({ ready }) => wordIn(statusesIn(gui.wording), ready))
+        const unknown = found[statuses.indexOf(undefined)]
+        const satisfied = found.length > 1 && statuses.every(status => status === undefined || status === 'Connected')
+        if (satisfied && unknown)
+          throw new Unreadable(`the storage ${unknown.url} is shown as "${unknown.ready}". Set \`labels.connected\``)
         return {
           value: found,
-          satisfied:
-            found.length > 1 && found.every(({ ready }) => wordIn(statusesIn(gui.wording), ready) === 'Connected'),
+          satisfied,
           observed: found.map(({ url, ready }) => `${url} ${ready}`).join(', '),
         }
       },

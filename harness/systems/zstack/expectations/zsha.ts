@@ -1,4 +1,4 @@
-// Steps that run `zsha` or the installer on a node, and assert what it prints.
+// Steps that run `zsha` or the installer on a node, and assert how that ends.
 import { type CommandResult, quote } from '../../../access.ts'
 import { readSecret } from '../../../access/secrets.ts'
 import type { ClusterNode } from '../../../cluster.ts'
@@ -7,7 +7,12 @@ import { message, nested } from '../../../message.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import { withFile, type ClusterConfiguration } from '../access/cluster-configuration.ts'
 import type { Zstack } from './expectations.ts'
-import { answered, completed } from '../../../access/unanswered.ts'
+import { answered, completed, Unanswered } from '../../../access/unanswered.ts'
+import { eventually, type PollResult } from '../../../time/eventually.ts'
+import { attemptToRead, Unreadable } from '../../../unreadable.ts'
+import { quoted } from '../../transcripts/transcript.ts'
+import { isError } from '../facts/rows.ts'
+import { health } from '../health.ts'
 
 /** A command with a secret is a function, so that the secret is read only when the command runs. */
 type Command = string | (() => string)
@@ -42,20 +47,67 @@ export async function expectSaid<T>(
     acts: true,
     look: async signal => {
       const { code, said } = await entered(zstack, node, command, { file, signal })
-      if (code !== 0)
-        return { value: undefined as never, satisfied: false, observed: `it exited ${code}: ${said.trim()}` }
-      return shows(parse(said), promised as never)
+      return code === 0 ? shows(parse(said), promised as never) : exited(code, said)
     },
   })
 }
 
+/**
+ * Like `expectSaid`, for a command that changes the cluster, and whose effect a later step proves. Output that `parse`
+ * does not understand is not checked. It does not run while the cluster's state is in doubt.
+ */
+export async function expectDone<T>(
+  zstack: Zstack,
+  node: ClusterNode,
+  command: Command,
+  { parse, called = String(command), ...options }: Entered<T>,
+): Promise<void> {
+  await requireKnownState(zstack)
+  await expectSaid(zstack, node, command, {
+    ...options,
+    called,
+    parse(said) {
+      requireNoErrorIn(said, called)
+      const parsed = attemptToRead(() => parse(said))
+      if (parsed instanceof Unreadable) throw notChecked(`${called} exited 0, with other words: ${parsed.message}`)
+      return parsed
+    },
+  })
+}
+
+/** After a step that Haywire could not read, it goes on to change only a healthy cluster. */
+export async function requireKnownState({ api, cluster, story, timeouts }: Zstack): Promise<void> {
+  const { doubt, signal } = story
+  if (!doubt) return
+  const options = { within: timeouts.shown, every: '1s', signal } as const
+  await eventually('the cluster is healthy', looking => health(cluster, api, looking), options).catch(() => {
+    signal.throwIfAborted()
+    throw doubt
+  })
+  story.doubt = undefined
+}
+
+/** Prints the management VM's processes. pgrep exits 1 if there is none. */
+const vmProcesses = `pgrep -f '[m]nvm[.]img'`
+
 /** Runs `zsha stop` before an installation or an uninstallation. Unlike the fault `zshaStop`, it is not undone. */
 export async function expectStopped(zstack: Zstack, node: ClusterNode, { rows }: { rows: string[] }): Promise<void> {
-  await expectSaid(zstack, node, 'zsha stop', {
-    parse: said => said.trim(),
-    promised: /shutdown cluster finished$/,
-    rows,
-  })
+  const { cluster, story, timeouts } = zstack
+  await requireKnownState(zstack)
+  await expectSaid(zstack, node, 'zsha stop', { parse: () => 'it exited 0', promised: 'it exited 0', rows })
+  for (const each of cluster.nodes)
+    await story.expect(commandOn(vmProcesses, each), {
+      check,
+      expected: 'no process of the management VM',
+      rows,
+      within: timeouts.moved,
+      every: '500ms',
+      async look(signal) {
+        const { code, said } = await entered(zstack, each, vmProcesses, { signal })
+        if (code !== 0 && code !== 1) throw new Unanswered(`pgrep on ${each}`, said.trim())
+        return { value: undefined, satisfied: code === 1, observed: code === 1 ? 'none' : said.trim() }
+      },
+    })
 }
 
 /** Expects a command to fail with an error message: once for each of `files`, or once if there are none. */
@@ -104,11 +156,27 @@ export async function expectRefused(
   )
 }
 
-async function entered(
+/** The poll result of a command that has failed. */
+export function exited(code: number | null, said: string): PollResult<never> {
+  return { value: undefined as never, satisfied: false, observed: `it exited ${code}: ${said.trim()}` }
+}
+
+/** Ends a step as not checked, because only the wording differs from the manual. */
+export function notChecked(why: string): Unreadable {
+  return new Unreadable(why, { isLeftOut: true })
+}
+
+/** An error beside exit code 0 is neither a success nor a refusal. */
+export function requireNoErrorIn(said: string, called: string): void {
+  const error = said.split('\n').find(isError)
+  if (error !== undefined) throw new Unreadable(`${called} exited 0, but printed ${quoted(error.trim())}`)
+}
+
+export async function entered(
   { cluster }: Zstack,
   node: ClusterNode,
   command: Command,
-  { file, signal }: { file: ClusterConfiguration | undefined; signal: AbortSignal },
+  { file, signal }: { file?: ClusterConfiguration | undefined; signal: AbortSignal },
 ): Promise<CommandResult & { said: string }> {
   const typed = typeof command === 'string' ? command : command()
   const result = await cluster.access.console(node.name).run(file ? withFile(typed) : typed, {

@@ -1,13 +1,15 @@
 // Stops the management VM from outside, with `virsh destroy` on its node.
+import { quote } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot, proofOf } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import { rootRuns } from '../../../faults/planned.ts'
+import type { Target } from '../../../target/target.ts'
+import { wordingOf } from '../../contract/labels.ts'
+import { allWords } from '../labels.ts'
 
-/** The VM's libvirt domain name, which is the same on every node. */
-const domain = 'ZStack Management Node VM'
 const goneWithin = '10s'
 
 /** The libvirt id of the VM before it is stopped. */
@@ -28,12 +30,13 @@ export const virshDestroyKind: FaultKind<VirshDestroy> = {
 
   async prepare(_parameters, node, context) {
     const id = await running(node, context)
-    if (id === undefined) throw new Error(`virsh list on ${node} does not show a running management VM`)
+    const domain = `"${domainOf(context.access.target)}" (the label \`vmDomain\`)`
+    if (id === undefined) throw new Error(`virsh list on ${node} does not show a running management VM ${domain}`)
     return { id }
   },
 
   async inject(_parameters, node, context) {
-    await asRoot(node, `virsh destroy '${domain}'`, context)
+    await asRoot(node, destroying(context.access.target), context)
   },
 
   prove: ({ id }, node, context) =>
@@ -51,15 +54,20 @@ export const virshDestroyKind: FaultKind<VirshDestroy> = {
 
   heal: async () => undefined,
   proveHealed: async () => ({ proven: true, evidence: 'nothing to undo; the HA suite restarts the VM' }),
-  plan: (_parameters, node) => ({
-    do: [rootRuns(node, `virsh destroy '${domain}'`)],
+  plan: (_parameters, node, target) => ({
+    do: [rootRuns(node, destroying(target))],
     proof: [`the VM is off or has restarted within ${goneWithin}`],
   }),
 
   undo: (_parameters, node) => `nothing to undo on ${node}: the HA suite restarts the VM`,
 }
 
+const domainOf = (target: Target): string => wordingOf(allWords, target).vmDomain[0]
+const destroying = (target: Target): string => `virsh destroy ${quote(domainOf(target))}`
+
+/** The id of the VM with exactly that name. Two spaces or the state follow it. */
 async function running(node: string, context: FaultContext): Promise<string | undefined> {
   const listed = await asRoot(node, 'virsh list', context)
-  return new RegExp(`^\\s*(\\d+)\\s+${domain}\\s`, 'm').exec(listed)?.[1]
+  const domain = RegExp.escape(domainOf(context.access.target))
+  return new RegExp(String.raw`^\s*(\d+)\s+${domain}(?:\s\s|\s\S+\s*$)`, 'm').exec(listed)?.[1]
 }

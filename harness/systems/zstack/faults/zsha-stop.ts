@@ -5,7 +5,8 @@ import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
 import { message } from '../../../message.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
-import { askConsole, type ZshaWord } from '../access/console.ts'
+import { ifChecked } from '../../../unreadable.ts'
+import { askConsole } from '../access/console.ts'
 
 /** The command works through the nodes one at a time. */
 const commandLimitMs = 60_000
@@ -34,7 +35,7 @@ export const zshaStopKind: FaultKind<ZshaStop> = {
 
   async prepare(parameters, node, context) {
     const { value } = await stopped(node, context)
-    if (value.services.length === 0) throw new Error('no node runs the HA services, so they cannot be stopped')
+    if (value.services?.length === 0) throw new Error('no node runs the HA services, so they cannot be stopped')
     return parameters
   },
 
@@ -77,29 +78,33 @@ export const zshaStopKind: FaultKind<ZshaStop> = {
   undo: (_parameters, node) => `zsha start on ${node}`,
 }
 
+/** There are no `services` if they are not checked. */
+type Running = { runsOn: string[]; services: string[] | undefined }
 type Asking = Pick<FaultContext, 'access' | 'signal'>
 
-const stopped = (node: string, asking: Asking): Promise<PollResult<ZshaWord>> =>
-  ask(node, asking, ({ runsOn, services }) => runsOn.length + services.length === 0)
+const stopped = (node: string, asking: Asking): Promise<PollResult<Running>> =>
+  ask(node, asking, ({ runsOn, services = [] }) => runsOn.length + services.length === 0)
 
-const started = (node: string, asking: Asking): Promise<PollResult<ZshaWord>> =>
+const started = (node: string, asking: Asking): Promise<PollResult<Running>> =>
   ask(
     node,
     asking,
-    ({ runsOn, services }) => runsOn.length === 1 && services.length === asking.access.target.nodes.length,
+    ({ runsOn, services }) =>
+      runsOn.length === 1 && (!services || services.length === asking.access.target.nodes.length),
   )
 
 async function ask(
   node: string,
   { access, signal }: Asking,
-  satisfies: (word: ZshaWord) => boolean,
-): Promise<PollResult<ZshaWord>> {
-  const word = await askConsole(access, node, signal)
-  const [vm, services] = [word.runsOn, word.services].map(nodes => nodes.join(' and ') || 'no node')
+  satisfies: (word: Running) => boolean,
+): Promise<PollResult<Running>> {
+  const shown = await askConsole(access, node, signal)
+  const word = { runsOn: shown.runsOn, services: ifChecked(() => shown.services) }
+  const [vm, services] = [word.runsOn, word.services].map(nodes => nodes && (nodes.join(' and ') || 'no node'))
   return {
     value: word,
     satisfied: satisfies(word),
-    observed: `the management VM runs on ${vm}, the HA services on ${services}`,
+    observed: `the management VM runs on ${vm}${services ? `, the HA services on ${services}` : ''}`,
   }
 }
 

@@ -4,7 +4,6 @@ import { outputOf, type Output } from '../../transcripts/prompts.ts'
 import { linesOf, NotUnderstood, quoted, type Line } from '../../transcripts/transcript.ts'
 import type { Target } from '../../../target/target.ts'
 import { wordingFor, type ZstackWording } from '../labels.ts'
-import { noAnswerIn } from '../../../text/no-answer.ts'
 
 /** The output of `zsha status`. A field is null if its section was not printed. */
 export interface ZshaStatus {
@@ -41,16 +40,6 @@ export function parseStatus(printed: string, target: Pick<Target, 'words'> = {})
   return statusOf(outputIn(printed, wording), wording)
 }
 
-/** The error, if any, in the section that says where the management VM runs. */
-export function errorAboutVm(printed: string, target: Pick<Target, 'words'>): string | undefined {
-  const wording = wordingFor(target)
-  const lines = outputIn(printed, wording)
-    .lines.slice(1)
-    .map(({ text }) => text)
-  const end = lines.findIndex(text => titleOf(text, wording) !== undefined)
-  return lines.slice(0, end).find(text => complaint.test(text) || noAnswerIn(text))
-}
-
 /** Parses a saved transcript, which may be incomplete. Throws NotUnderstood if it is unexpected or truncated. */
 export function parseRecordedStatus(transcript: string): ZshaStatus {
   const output = outputIn(transcript, usual)
@@ -60,7 +49,7 @@ export function parseRecordedStatus(transcript: string): ZshaStatus {
 }
 
 const usual = wordingFor({})
-const sectionNames = [
+export const sectionNames = [
   'runningOn',
   'lastStart',
   'services',
@@ -70,7 +59,7 @@ const sectionNames = [
   'configuration',
   'hostIo',
 ] as const
-type SectionName = (typeof sectionNames)[number]
+export type SectionName = (typeof sectionNames)[number]
 
 function outputIn(transcript: string, wording: ZstackWording): Output {
   return outputOf(
@@ -99,14 +88,14 @@ function statusOf(output: Output, wording: ZstackWording): ZshaStatus {
     members: printed('members', section => readMembers(section, always('services'))),
     managementAddress: printed('managementAddress', readAddress),
     publicAddress: printed('publicAddress', readAddress),
-    configuration: printed('configuration', readConfiguration),
+    configuration: printed('configuration', ({ heading, body }) => configurationIn(body, heading.number)),
     hostIo: printed('hostIo', ({ body }) => body.map(({ text }) => text).join('\n')),
     ...(errors.length > 0 ? { errors: errors.map(({ text }) => text) } : {}),
   }
 }
 
 /** Matches `Error querying Consul agent: …`, `[ERROR] …` and `错误：…`. No regular line of a section starts like that. */
-const complaint = /^(?:\[(?:error|warn(?:ing)?|fatal)\]|(?:error|fatal|错误)(?![a-z])[^:：]*[:：])/i
+export const complaint = /^(?:\[(?:error|warn(?:ing)?|fatal)\]|(?:error|fatal|错误)(?![a-z])[^:：]*[:：])/i
 
 /** If no prompt follows, the output must end where some version of `zsha` ends it. */
 function requireEnd({ command = '', lines }: Output, status: ZshaStatus, lineEnded: boolean): void {
@@ -249,7 +238,7 @@ function addressOf(line: Line, text: string): string {
 }
 
 /** Parses JSON that may contain `//` comments, as the manual's samples do. */
-function readConfiguration({ heading, body }: Section): Record<string, unknown> {
+export function configurationIn(body: Line[], headingLine = 1): Record<string, unknown> {
   const text = body.map(line => line.text).join('\n')
   const json = text.replace(/("(?:[^"\\\n]|\\.)*")|\/\/.*/g, '$1')
   try {
@@ -258,13 +247,13 @@ function readConfiguration({ heading, body }: Section): Record<string, unknown> 
       return configuration as Record<string, unknown>
   } catch (error) {
     const { message } = error as Error
-    const at = body[Number(/\(line (\d+) /.exec(message)?.[1] ?? 0) - 1] ?? body.at(-1) ?? heading
+    const at = body[Number(/\(line (\d+) /.exec(message)?.[1] ?? 0) - 1] ?? body.at(-1)
     throw new NotUnderstood(
-      at.number,
+      at?.number ?? headingLine,
       `the configuration is not valid JSON: ${message.replace(/ in JSON at [^]*/, '')}`,
     )
   }
-  throw new NotUnderstood(heading.number, `expected a configuration, not ${quoted(text)}`)
+  throw new NotUnderstood(headingLine, `expected a configuration, not ${quoted(text)}`)
 }
 
 function matched(line: Line, pattern: RegExp, what: string): RegExpExecArray {

@@ -17,7 +17,8 @@ export function slowProbes({ nodes, businessVms }: ZstackTarget): SlowProbe<Zsta
   surfaces.push({
     probe: 'web-ui',
     awaited: false,
-    start: ({ access, browser, looking: sampling }) => watchHosts(new ZstackGui(access.target, browser), sampling),
+    start: ({ access, browser, looking: sampling }) =>
+      watchHosts(new ZstackGui(access.target, browser, access), sampling),
   })
   surfaces.push({
     probe: startProbe,

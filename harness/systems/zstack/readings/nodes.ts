@@ -2,40 +2,68 @@
 import type { Access } from '../../../access.ts'
 import { runsAs } from '../../../faults/process/processes.ts'
 import type { ReadingResult } from '../../contract/reading.ts'
-import { wordOf } from '../access/console.ts'
-import { parseStatus } from '../parse/status.ts'
-import { printedStatus } from '../access/printed-status.ts'
+import { readFacts } from '../../shared/facts/read-facts.ts'
+import { statusOrigin } from '../access/printed-status.ts'
+import { versionOn } from '../access/version.ts'
+import { configurationFact } from '../facts/configuration.ts'
+import { addressesIn, memberRows, serviceRows } from '../facts/rows.ts'
+import type { Sections } from '../facts/sections.ts'
+import { statusFacts, statusRead, volumeWorks } from '../facts/status.ts'
 import { wordingFor } from '../labels.ts'
-import { type Found, lines } from './results.ts'
+import { type Found, lines, readable, withReasons } from './results.ts'
+import type { ZstackTarget } from '../target.ts'
 import { completed } from '../../../access/unanswered.ts'
 
 export async function readStatus(node: string, { target, access, signal }: Found): Promise<ReadingResult> {
-  const printed = await printedStatus(access, node, signal)
-  const { members, services, managementAddress, publicAddress } = parseStatus(printed, target)
-  const { runsOn, hostIo, alive, services: serving } = wordOf(printed, target)
-  const working = [...new Set([...runsOn, ...serving, ...(alive ?? [])])]
-  const told = `the management VM runs on ${runsOn.join(' and ') || 'no node'}`
-  const facts = {
-    'MN-VM Running On': runsOn.join(' and '),
-    'ZStack HA Services': lines(services.map(({ address, name }) => `${address} ${name}`)),
-    'Consul Members': lines((members ?? []).map(({ address, status, build }) => `${address} ${status} ${build}`)),
-    'Management Node IP': managementAddress ?? '',
-    'Public Network IP': publicAddress ?? '',
-    'Host I/O': hostIo ?? '',
+  const origin = statusOrigin({ access, node, signal }, 'zsha status')
+  const word = await readFacts(statusFacts(target, { namesRenamed: true }), origin)
+  const [runsOn, services, alive] = (['runsOn', 'services', 'alive'] as const).map(key => readable(() => word[key]))
+  const hostIo = readable(() => word.hostIo)
+  const isReplaced = Object.keys(target.readings ?? {}).some(name => name.startsWith(statusRead))
+  return {
+    told: runsOn ? `the management VM runs on ${runsOn.join(' and ') || 'no node'}` : '',
+    facts: {
+      'MN-VM Running On': runsOn?.join(' and ') ?? '',
+      'ZStack HA Services': lines(services ?? []),
+      'Consul Members': lines(alive ?? []),
+      ...(!isReplaced && detailsIn((await origin.ask()).raw, target)),
+      'Host I/O': hostIo ?? '',
+    },
+    working: [...new Set([runsOn, services, alive].flatMap(nodes => nodes ?? []))],
+    ...(hostIo && hostIo !== volumeWorks && { differs: `the shared volume is \`${hostIo}\`` }),
+    ...withReasons(word),
   }
-  // The health check has already seen how a working volume is reported. Any other text is a failure, not a new label.
-  return hostIo === null || hostIo === 'done.'
-    ? { told, facts, working }
-    : { told, facts, working, differs: `the shared volume is \`${hostIo}\`` }
 }
 
-export async function readConfiguration(node: string, { target, access, signal }: Found): Promise<ReadingResult> {
-  const { configuration } = parseStatus(await printedStatus(access, node, signal, 'zsha status-conf'), target)
-  if (!configuration) throw new Error('it shows no configuration')
+/** What else must be the same after the faults. */
+function detailsIn(sections: Sections, target: ZstackTarget): Record<string, string> {
+  const addresses = (name: 'managementAddress' | 'publicAddress'): string =>
+    addressesIn(readable(() => sections.optional(name))?.join('\n') ?? '').join(', ')
+  const services = readable(() => serviceRows(sections, target)) ?? []
+  const members = readable(() => memberRows(sections.optional('members') ?? [], target)) ?? []
+  return {
+    'Host names': lines(services.map(({ address, name }) => `${address} ${name}`)),
+    'Consul builds': lines(members.map(({ address, build = '' }) => `${address} ${build}`)),
+    'Management Node IP': addresses('managementAddress'),
+    'Public Network IP': addresses('publicAddress'),
+  }
+}
+
+export async function readConfiguration(node: string, { access, signal }: Found): Promise<ReadingResult> {
+  const origin = statusOrigin({ access, node, signal }, 'zsha status-conf')
+  const shown = await readFacts({ configuration: configurationFact }, origin)
+  const configuration = readable(() => shown.configuration)
+  if (configuration === null) throw new Error('it shows no configuration')
+  if (configuration === undefined) return { told: '', ...withReasons(shown) }
   return {
     told: `${Object.keys(configuration).length} fields`,
     facts: Object.fromEntries(Object.entries(configuration).map(([name, value]) => [name, JSON.stringify(value)])),
   }
+}
+
+export async function readVersion(node: string, { access, signal }: Found): Promise<ReadingResult> {
+  const shown = await versionOn({ access, node, signal })
+  return { told: readable(() => shown.version) ?? '', ...withReasons(shown) }
 }
 
 export async function readLogs(node: string, { target, access, signal }: Found): Promise<ReadingResult> {

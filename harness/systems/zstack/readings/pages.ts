@@ -1,16 +1,20 @@
 // What Haywire reads from the platform's web UI.
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
+import { Unreadable } from '../../../unreadable.ts'
 import type { ReadingResult, Reading } from '../../contract/reading.ts'
+import type { Wording } from '../../contract/labels.ts'
+import { isSame } from '../facts/sections.ts'
 import { loggedIn } from '../access/api.ts'
 import { ZstackGui } from '../access/gui.ts'
 import { platformOf } from '../access/platform.ts'
+import { hostsPageRead } from '../facts/hosts-page.ts'
 import type { ZstackTarget } from '../target.ts'
 import { haSwitchIn, storagesIn, vmShown } from '../access/web-work.ts'
 import { words } from '../labels.ts'
-import { type Found, hostsResult, lines } from './results.ts'
+import { type Found, hostsResult, lines, statesOf, withReasons } from './results.ts'
 
 /** Checks and assertions use these names in `needs`. */
-export const hostsPageRead = 'hosts-page'
+export { hostsPageRead }
 export const settingsPageRead = 'settings-page'
 export const storagesPageRead = 'storages-page'
 export const vmsPageRead = 'vms-page'
@@ -60,24 +64,32 @@ export function pages(target: ZstackTarget): Reading<ZstackTarget>[] {
 const opened = new WeakMap<KeptBrowser, { labels: string; gui: ZstackGui }>()
 
 /** All pages share one login, because the platform allows only so many. */
-function guiFor({ browser, target }: Found): ZstackGui {
-  const [known, labels] = [opened.get(browser), JSON.stringify(target.words ?? {})]
-  const gui = known?.labels === labels ? known.gui : new ZstackGui(target, browser)
+function guiFor({ browser, target, access }: Found): ZstackGui {
+  const [known, labels] = [opened.get(browser), JSON.stringify([target.words, target.readings, target.unwatched])]
+  const gui = known?.labels === labels ? known.gui : new ZstackGui(target, browser, access)
   opened.set(browser, { labels, gui })
   return gui
 }
 
 async function readHostsPage(gui: ZstackGui, { target, signal }: Found): Promise<ReadingResult> {
+  const otherHeadings = async (): Promise<Pick<ReadingResult, 'instead'>> => {
+    const found = Object.entries(await gui.hostColumns(signal).catch(() => ({})))
+    const labels: Wording = gui.wording
+    const instead = found.filter(([label, heading]) => !labels[label]?.some(usual => isSame(usual, heading)))
+    return instead.length > 0 ? { instead: Object.fromEntries(instead) } : {}
+  }
   try {
     const hosts = await gui.hosts(signal)
-    return {
-      told: hosts.map(({ node, state, status }) => `${node} ${state}, ${status}`).join('; '),
-      ...hostsResult(hosts),
-    }
+    const told = hosts.map(host => `${host.node} ${statesOf(host).join(', ')}`).join('; ')
+    const result = { told, ...hostsResult(hosts), ...withReasons(hosts) }
+    const doubt = result.unreadable?.find(({ isLeftOut }) => !isLeftOut)
+    const { instead } = doubt ? await otherHeadings() : {}
+    return instead ? { ...result, differs: doubt?.message, instead } : result
   } catch (error) {
     signal.throwIfAborted()
-    const instead = await gui.hostColumns(signal).catch(() => ({}))
+    const unread = error instanceof Unreadable && { unreadable: [error] }
+    if (error instanceof Unreadable && error.isLeftOut) return { told: '', ...unread }
     const differs = (error as Error).message.split('\n')[0] ?? `no hosts of ${target.name} are shown`
-    return { told: '', differs, ...(Object.keys(instead).length > 0 ? { instead } : {}) }
+    return { told: '', differs, ...unread, ...(await otherHeadings()) }
   }
 }

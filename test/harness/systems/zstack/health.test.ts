@@ -13,7 +13,7 @@ const addresses = ['192.168.255.205', '192.168.255.221', '192.168.255.183']
 const nodes = addresses.map((address, index) => ({ name: `nfs-${index + 1}`, addresses: { management: address } }))
 const api = { readAll: async () => addresses.map(managementIp => ({ managementIp, status: 'Connected' })) }
 
-async function checked(twin: boolean, lastPrints = healthy) {
+async function checked(twin: boolean, lastPrints = healthy, more = {}) {
   let [open, atOnce] = [0, 0]
   const console = (node: string) => ({
     async run() {
@@ -23,7 +23,7 @@ async function checked(twin: boolean, lastPrints = healthy) {
       return { code: 0, stdout: node === 'nfs-3' ? lastPrints : healthy, stderr: '' }
     },
   })
-  const target = { twin, nodes }
+  const target = { twin, nodes, ...more }
   const cluster = { nodes, target, access: { target, console } }
   return { ...(await health(cluster as never, api as never, new AbortController().signal)), atOnce }
 }
@@ -35,7 +35,7 @@ test('only real nodes are asked at once', async () => {
 
 test.for([
   ['alive ', 'failed', 'the console of nfs-3 said that 2 of 3 nodes are alive'],
-  ['done.', 'no answer', 'nfs-3 reports the shared volume as: no answer'],
+  ['done.', 'dd: Input/output error', 'nfs-3 reports the shared volume as: dd: Input/output error'],
   ['205 : running', '221 : running', 'nfs-1 says that the VM runs on nfs-1, but nfs-3 says nfs-2'],
 ] as const)('the last console counts too: %s becomes %s', async ([usual, instead, why]) => {
   for (const twin of [true, false])
@@ -45,13 +45,27 @@ test.for([
     })
 })
 
-test.for([
-  ['I/O is normal', '. If that means that it works, add `labels: { hostIoWorks: … }` to the target file'],
-  ['dd: Input/output error', ''],
-] as const)('a label is suggested unless the volume reports an error: %s', async ([text, advice]) => {
-  expect(await checked(false, healthy.replace('done.', text))).toMatchObject({
+const otherVolume = healthy.replace('done.', 'I/O is normal')
+
+test('a cluster with an unreadable fact is not healthy until the target file reads it, or leaves it out', async () => {
+  await expect(checked(false, otherVolume)).rejects.toMatchObject({ name: 'Unreadable', fact: 'zsha-status.volume' })
+  const readings = { 'zsha-status.volume': { means: { works: ['I/O is normal', 'done'] } } }
+  expect(await checked(false, otherVolume, { readings })).toMatchObject({ satisfied: true })
+  const unwatched = { 'zsha-status.volume': 'not shown' }
+  expect(await checked(false, otherVolume, { unwatched })).toMatchObject({ satisfied: true })
+})
+
+test('an unreadable fact does not hide one that is wrong', async () => {
+  expect(await checked(false, otherVolume.replace('alive ', 'failed'))).toMatchObject({
     satisfied: false,
-    observed: `nfs-3 reports the shared volume as: ${text}${advice}`,
+    observed: 'the console of nfs-3 said that 2 of 3 nodes are alive',
+  })
+})
+
+test("the VM's node cannot be left out", async () => {
+  await expect(checked(false, healthy, { unwatched: { 'zsha-status.vm-node': 'not shown' } })).rejects.toMatchObject({
+    message: expect.stringContaining('every scenario needs zsha-status.vm-node'),
+    isLeftOut: false,
   })
 })
 

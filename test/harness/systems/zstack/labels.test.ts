@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { wordOf } from '../../../../harness/systems/zstack/access/console.ts'
+import { wordOf } from '../../../../harness/compat/zstack.ts'
 import { statesIn, statusesIn, wordIn } from '../../../../harness/systems/zstack/access/hosts.ts'
 import { wordingFor, words } from '../../../../harness/systems/zstack/labels.ts'
 
@@ -35,6 +35,9 @@ test.each([
   [statusesIn, 'Disconnected', 'Disconnected'],
   [statusesIn, '未连接', 'Disconnected'],
   [statusesIn, '已失联', 'Disconnected'],
+  [statusesIn, 'CONNECTED.', 'Connected'],
+  [statusesIn, 'Not Connected', undefined],
+  [statusesIn, 'Connected (degraded)', undefined],
   [statusesIn, '', undefined],
 ])('%o: %s is %s', (words, cell, word) => {
   expect(wordIn(words(wordingFor({})), cell)).toBe(word)

@@ -19,8 +19,15 @@ function read(name: string, printed: string, more: object = {}, reach: object = 
 test('a different word for a working volume is accepted once the target file lists it', async () => {
   const other = healthy.replace('done.', 'I/O is normal')
   expect(await read('zsha-status', healthy)).toMatchObject({ facts: { 'Host I/O': 'done.' } })
-  expect(await read('zsha-status', other)).toMatchObject({ differs: 'the shared volume is `I/O is normal`' })
-  expect(await read('zsha-status', other, { words: { hostIoWorks: 'I/O is normal' } })).not.toHaveProperty('differs')
+  expect(await read('zsha-status', other)).toMatchObject({ unreadable: [{ fact: 'zsha-status.volume' }] })
+  expect(await read('zsha-status', other, { words: { hostIoWorks: 'I/O is normal' } })).not.toHaveProperty('unreadable')
+})
+
+test('a section that may have another heading is named, and one that is not printed is not', async () => {
+  expect(await read('zsha-status', healthy.replace('Checking Host I/O', 'Storage'))).toMatchObject({
+    unreadable: [{ fact: 'zsha-status.volume' }],
+  })
+  expect(await read('zsha-status', healthy.replace(/>>>Checking[^]*/, ''))).not.toHaveProperty('unreadable')
 })
 
 test('an error of the shared volume is not proposed as the label of a working one', async () => {

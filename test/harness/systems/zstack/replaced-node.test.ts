@@ -21,6 +21,7 @@ async function faultsWith(elected, seenByNew = elected) {
   const story = {
     async expect(title) {
       if (String(title).includes('install on')) runsOn = elected
+      return String(title).includes('status-conf') ? { Node: [] } : undefined
     },
   }
   const zstack = {

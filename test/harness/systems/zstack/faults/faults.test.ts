@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { afterAll } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { AccessError, type Access, type CommandOptions, type Shell } from '../../../../../harness/access.ts'
 import { importConfig, importConfigKind } from '../../../../../harness/systems/zstack/faults/import-config.ts'
 import { haltVm, haltVmKind } from '../../../../../harness/systems/zstack/faults/halt-vm.ts'
@@ -74,6 +74,14 @@ faultContract({
     }),
     fault: virshDestroy(node),
   }),
+})
+
+test('a VM with a longer name is not the management VM, unless the target file says so', async () => {
+  const access = cluster('root', () => ' 1     ZStack Management Node VM 2    running\n')
+  const prepare = () => virshDestroyKind.prepare?.({}, node, { access, signal: new AbortController().signal } as never)
+  await expect(prepare()).rejects.toThrow('does not show a running management VM "ZStack Management Node VM"')
+  Object.assign(access, { target: { ...access.target, words: { vmDomain: 'ZStack Management Node VM 2' } } })
+  expect(await prepare()).toEqual({ id: '1' })
 })
 
 // The commands run in a real shell, on a file of our own, with programs that change it.
