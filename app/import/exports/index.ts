@@ -78,8 +78,8 @@ class Export {
   #caseOf(issue: Issue): CaseEntries {
     const [first] = issue
     const sheet = this.#sheet
-    const hasSteps = this.#has(issue, 'steps', 'stepName')
     const separate = issue.length === 1 ? this.#stepsInRow(first) : undefined
+    const hasSteps = separate !== undefined || this.#has(issue, 'steps', 'stepName')
     const [opening = entryAt(first), ...rest] = separate ?? issue.map(row => this.#stepIn(row, hasSteps))
     const steps = [opening, ...rest]
     if (!steps.some(step => step.steps?.length)) opening.steps = this.#textOrDescription(first)
@@ -113,7 +113,8 @@ class Export {
     const sheet = this.#sheet
     const isReadable = filled(row.cells).every(({ removed, unreadable }) => !removed && !unreadable)
     const steps = isReadable ? this.#tool.stepsIn?.(part => sheet.text(row, part), row.place) : undefined
-    if (steps) for (const part of stepFields) sheet.take(row, part)
+    const source = this.#has([row], 'steps') ? 'steps' : 'text'
+    if (steps) for (const part of [source, 'data', 'expected'] as const) sheet.take(row, part)
     return steps?.map(({ extra = '', ...texts }) => {
       const step = entryAt(row)
       for (const part of stepFields) {

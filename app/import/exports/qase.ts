@@ -9,7 +9,7 @@ const quotedStart = new RegExp(String.raw`(?<=^|"\n)${stepLabel}(?=")`)
 export const qase: Tool = {
   name: 'Qase',
   signs: [
-    ['title', 'steps_actions'],
+    ['title|steps_result', 'steps_actions'],
     ['title', 'steps_type', 'steps'],
   ],
   columns: {

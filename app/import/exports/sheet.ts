@@ -75,8 +75,10 @@ export class Sheet {
       const part = this.#parts.get(column)
       const cells = this.#cellsAt(at)
       const left = cells.filter(cell => !this.#taken.has(cell))
-      if (column.values.length === 0 || (part && !parts[part])) continue
-      if (part && left.length < cells.length) used.add(`${parts[part]} = ${sayColumn(column)}`)
+      if (part && !parts[part]) continue
+      if (part && (left.length < cells.length || this.#cells.size === 0))
+        used.add(`${parts[part]} = ${sayColumn(column)}`)
+      if (column.values.length === 0) continue
       if (left.length === cells.length) note(unusedColumns, sayColumn(column))
       else if (left.length > 0 && (part === 'text' || part === 'script' || part === 'description'))
         note('Columns that were not used for cases with other steps', sayColumn(column))

@@ -28,10 +28,21 @@ export const testRail: Tool = {
   stepsIn(textOf) {
     const [actions, data, results] = (['steps', 'data', 'expected'] as const).map(part => numberedIn(textOf(part)))
     const isNumbered = [data, results].every(items => items?.length === 0 || hasSameLabels(items ?? [], actions ?? []))
-    if (actions && data && results && isNumbered) return pairedSteps(actions, data, results)
-    const steps = interleaved(textOf('text'), textOf('steps'), textOf('expected'))
-    return steps?.map((step, at) => ({ ...step, data: at === 0 ? textOf('data') : '' }))
+    if (actions?.length && data && results && isNumbered) return pairedSteps(actions, data, results)
+    const steps = labelled(textOf('text')) ?? interleaved(textOf('text'), textOf('steps'), textOf('expected'))
+    const ownData = data && data.length === steps?.length ? data.map(({ text }) => text) : [textOf('data')]
+    return steps?.map((step, at) => ({ ...step, data: ownData[at] ?? '' }))
   },
+}
+
+/** Newer versions label both parts of each step in the column "Steps", so an export needs no other. */
+function labelled(text: string): StepTexts[] | undefined {
+  const [opening, ...steps] = text.split(/^Step Description:$/m)
+  if (opening !== '' || steps.length === 0) return undefined
+  return steps.map(step => {
+    const [action = '', ...results] = step.split(/^Expected Result:$/m)
+    return { steps: action, data: '', expected: results.join('') }
+  })
 }
 
 /** Without numbers, only the column "Steps" shows where a step ends: it has the lines of both others in turn. */

@@ -14,7 +14,7 @@ export const xray: Tool = {
   name: 'Xray',
   signs: [
     [title, 'Action|Step', 'Data', result],
-    [title, 'Action', result, 'Issue Id|Issue key'],
+    [`${title}|Data`, 'Action', result, 'Issue Id|Issue key'],
     [title, ['Manual Test Steps', ...scripts].join('|')],
   ],
   columns: {

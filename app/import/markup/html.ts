@@ -5,10 +5,10 @@ import { linkText, type Findings } from './findings.ts'
 
 const blocks = new Set('p div br hr ol ul li pre blockquote table tr figure h1 h2 h3 h4 h5 h6'.split(' '))
 const struck = new Set(['s', 'del', 'strike'])
-const others = 'a b strong i em u ins span font code tt sub sup mark img thead tbody tfoot th td colgroup col'
+const others = 'a b strong i em u ins span font code tt sub sup mark img thead tbody tfoot th td colgroup col link meta'
 const known = new Set([...blocks, ...struck, ...others.split(' ')])
-const neverClosed = new Set(['br', 'hr', 'img', 'col'])
-const tagOrSign = /<\/?([a-z][a-z\d]*)(?:\s+[\w-]+=[^<>]*|\s*)\/?>|<|&(?!#?\w+;)/gi
+/** TestRail damages attributes, as in `<li margin: 0;">`. */
+const tagOrSign = /<\/?([a-z][a-z\d]*)(?:(\s[^<>=]*(?:=[^<>]*|"))|\s*)\/?>|<|&(?!#?\w+;)/gi
 
 interface Open {
   name: string
@@ -63,14 +63,14 @@ export function withoutHtml(html: string, findings: Findings): string {
   return parts.join('')
 }
 
-/** A tag is one of an editor's, and is both opened and closed. */
+/** A tag is one of an editor's, and it is closed, has attributes or breaks a line. */
 function withTextEscaped(html: string): string {
   const namesAfter = (start: RegExp): Set<string | undefined> =>
     new Set(html.matchAll(start).map(([, name]) => name?.toLowerCase()))
   const paired = namesAfter(/<([a-z\d]+)[\s>]/gi).intersection(namesAfter(/<\/([a-z\d]+)>/gi))
-  return html.replace(tagOrSign, (found, written: string = '') => {
+  return html.replace(tagOrSign, (found, written: string = '', attributes?: string) => {
     const name = written.toLowerCase()
-    if (known.has(name) && (paired.has(name) || neverClosed.has(name))) return found
+    if (known.has(name) && (paired.has(name) || attributes || name === 'br' || name === 'hr')) return found
     return found === '&' ? '&amp;' : `&lt;${found.slice(1)}`
   })
 }

@@ -64,6 +64,10 @@ test('results that fit no step of Qase are asked for at the end', async () => {
   expect((await imported(csvOf(rows))).cases).toEqual(['1 | Loss | Stop | Start | 1. Down\n3. Up?'])
 })
 
+test('an export without cases says so', async () => {
+  await expect(imported('v2.id,title,steps_actions')).rejects.toThrow('it has no test cases below its headings')
+})
+
 test('steps that a spreadsheet has cut off are refused', async () => {
   const rows = [
     ['Summary', 'Custom field (Manual Test Steps)'],

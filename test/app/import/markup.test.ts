@@ -9,7 +9,8 @@ describe.for([
 ])('$name', ({ markup }) => {
   test.for([
     'ssh <node> pcs resource move <resource> <target node>',
-    'Replace <a> and <table> by names, and <code> by the PIN',
+    'Replace <a> and <table> by names, <img> and <link> by files, and <code> by the PIN',
+    'sort <a b; cat x >c',
     'mysql <dump.sql >log 2>&1 && echo a<b',
     '<node id="1">up</node>',
     'echo $((a * b * c)) 2*3*4 2**8 and 2**16',
@@ -45,6 +46,7 @@ describe.for([
     ],
     ['<a href="https://vip/_a_">Open</a> <code>grep *a* x</code>', 'Open (https://vip/_a_) grep *a* x'],
     ['**a b**, *c* (_d_) ***e*** *_f_*.', 'a b, c (d) e f.'],
+    ['<link rel="a"><span font: "A B";">a</span>', 'a'],
     ['点击**保存**按钮', '点击保存按钮'],
     [String.raw`ha\_status \*a\* \[x\]`, 'ha_status *a* [x]'],
     ['| a | b |\n|---|:-:|\n| 1 | 2 |', 'a | b\n1 | 2'],

@@ -177,6 +177,18 @@ export const samples: Sample[] = [
     ],
   },
   {
+    name: 'TestRail, with labelled steps',
+    rows: [
+      row('Title;Expected Result;Section Depth;Steps;Steps (Expected Result)'),
+      [
+        ...row('Loss;No loss;1'),
+        'Step Description:\n1. Log in\n2. Stop\n\nExpected Result:\n<ul><li>Down</li></ul>\nStep Description:\nStart',
+        '1. <ul><li>Down</li></ul>\n2. ',
+      ],
+    ],
+    cases: ['no-id-1 | Loss | 1. Log in\n2. Stop => • Down | Start | No loss?'],
+  },
+  {
     name: 'TestRail, with a row for each step',
     rows: [
       testRailHeader,
