@@ -46,6 +46,12 @@ export function attemptToRead<T>(read: () => T): T | Unreadable {
   }
 }
 
+/** Undefined if it is unreadable or not checked. Use it only if something else names what is left out. */
+export function ifReadable<T>(read: () => T): T | undefined {
+  const value = attemptToRead(read)
+  return value instanceof Unreadable ? undefined : value
+}
+
 /** Undefined if the fact is listed under `notChecked`. One that is only unreadable still throws. */
 export function ifChecked<T>(read: () => T): T | undefined {
   const value = attemptToRead(read)

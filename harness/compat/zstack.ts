@@ -10,19 +10,19 @@ import { configurationFact } from '../systems/zstack/facts/configuration.ts'
 import { Sections } from '../systems/zstack/facts/sections.ts'
 import { statusFacts } from '../systems/zstack/facts/status.ts'
 import type { Target } from '../target/target.ts'
-import { attemptToRead, Unreadable } from '../unreadable.ts'
+import { attemptToRead, ifReadable, Unreadable } from '../unreadable.ts'
 
 export function wordOf(transcript: string, target: Pick<Target, 'nodes' | 'words'>): ZshaWord {
   const sections = new Sections(transcript, target)
   const { runsOn, services, alive, hostIo } = statusFacts(target)
-  const configuration = attemptToRead(() => configurationFact.builtIn(sections))
+  const configuration = ifReadable(() => configurationFact.builtIn(sections))
   const volume = attemptToRead(() => hostIo.builtIn(sections))
   return {
     runsOn: runsOn.builtIn(sections),
     services: services.builtIn(sections),
     alive: alive.builtIn(sections),
     hostIo: volume instanceof Unreadable ? sections.required('hostIo').join('\n') : volume,
-    ...(configuration && !(configuration instanceof Unreadable) && { configuration: digestOf(configuration) }),
+    ...(configuration && { configuration: digestOf(configuration) }),
   }
 }
 

@@ -1,11 +1,11 @@
 // Runs `zsha status` on a node, and reads its facts.
 import type { Access } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
-import { attemptToRead, partlyReadable, Unreadable, unreadableIn } from '../../../unreadable.ts'
+import { attemptToRead, ifReadable, partlyReadable, Unreadable, unreadableIn } from '../../../unreadable.ts'
 import { readFacts } from '../../shared/facts/read-facts.ts'
 import { addressesIn, memberRows, serviceRows, type Member } from '../facts/rows.ts'
 import { Sections } from '../facts/sections.ts'
-import { nodeAt, statusFacts } from '../facts/status.ts'
+import { isStatusReplaced, nodeAt, statusFacts } from '../facts/status.ts'
 import { digestOf, shownBy } from './cluster-configuration.ts'
 import { printedStatus, statusOrigin, type StatusCommand } from './printed-status.ts'
 import { configurationFact } from '../facts/configuration.ts'
@@ -40,15 +40,13 @@ export async function askConsole(
   const facts = statusFacts(target)
   if (command === 'zsha status') return requireSome(await readFacts(facts, statusOrigin(at, command)))
   // An owner's selector is meant for the output of `zsha status`, and could also match in the configuration.
-  const isReplaced = Object.values(facts).some(({ name }) => target.readings?.[name])
   const origin = statusOrigin(at, command)
   const [word, shown] = await Promise.all([
-    readFacts(facts, isReplaced ? statusOrigin(at, 'zsha status') : origin),
+    readFacts(facts, isStatusReplaced(target) ? statusOrigin(at, 'zsha status') : origin),
     readFacts({ configuration: configurationFact }, origin),
   ])
-  const configuration = attemptToRead(() => shown.configuration)
-  if (configuration === null || configuration instanceof Unreadable) return requireSome(word)
-  return Object.assign(requireSome(word), { configuration: digestOf(configuration) })
+  const configuration = ifReadable(() => shown.configuration)
+  return Object.assign(requireSome(word), configuration && { configuration: digestOf(configuration) })
 }
 
 /**

@@ -1,4 +1,5 @@
 // The facts in `zsha status`: who runs the management VM and the HA services, who is alive, and the shared volume.
+import type { Target } from '../../../target/target.ts'
 import { inOneLine } from '../../../text/words.ts'
 import { Unreadable } from '../../../unreadable.ts'
 import type { Fact } from '../../contract/fact.ts'
@@ -62,6 +63,11 @@ export function statusFacts(target: Named, { namesRenamed = false } = {}): Statu
       of: ([value = '']) => (value === 'works' ? volumeWorks : value),
     },
   }
+}
+
+/** Whether the target file has an entry for `zsha status` or for one of its facts. */
+export function isStatusReplaced({ readings = {} }: Pick<Target, 'readings'>): boolean {
+  return Object.keys(readings).some(name => name.split('.')[0] === statusRead)
 }
 
 /** Finds a node by its name or any of its addresses. */

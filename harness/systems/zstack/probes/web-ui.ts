@@ -1,6 +1,6 @@
 // Samples the hosts page of the web UI in a browser.
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
-import { attemptToRead, Unreadable } from '../../../unreadable.ts'
+import { ifReadable } from '../../../unreadable.ts'
 import type { ZstackGui } from '../access/gui.ts'
 import type { Host } from '../access/hosts.ts'
 
@@ -9,11 +9,12 @@ const periodMs = 10_000
 
 export function watchHosts(gui: ZstackGui, sampling: Sampling): void {
   const sample = async (signal: AbortSignal): Promise<{ hosts: Partial<Host>[] }> => ({
-    hosts: (await gui.hosts(signal)).map(host => {
-      // No check can use a sample without the status.
-      const state = attemptToRead(() => host.state)
-      return { node: host.node, ...(!(state instanceof Unreadable) && { state }), status: host.status }
-    }),
+    // No check can use a sample without the status, so that one throws.
+    hosts: (await gui.hosts(signal)).map(host => ({
+      node: host.node,
+      state: ifReadable(() => host.state),
+      status: host.status,
+    })),
   })
   sampleEvery(periodMs, { probe: 'web-ui', from: 'harness' }, sample, sampling)
 }

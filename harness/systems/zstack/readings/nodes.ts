@@ -2,31 +2,31 @@
 import type { Access } from '../../../access.ts'
 import { runsAs } from '../../../faults/process/processes.ts'
 import type { ReadingResult } from '../../contract/reading.ts'
+import { ifReadable } from '../../../unreadable.ts'
 import { readFacts } from '../../shared/facts/read-facts.ts'
 import { statusOrigin } from '../access/printed-status.ts'
 import { versionOn } from '../access/version.ts'
 import { configurationFact } from '../facts/configuration.ts'
-import { addressesIn, memberRows, serviceRows } from '../facts/rows.ts'
+import { addressesIn, memberRows, serviceRows, type Member } from '../facts/rows.ts'
 import type { Sections } from '../facts/sections.ts'
-import { statusFacts, statusRead, volumeWorks } from '../facts/status.ts'
+import { isStatusReplaced, statusFacts, volumeWorks } from '../facts/status.ts'
 import { wordingFor } from '../labels.ts'
-import { type Found, lines, readable, withReasons } from './results.ts'
+import { type Found, lines, withReasons } from './results.ts'
 import type { ZstackTarget } from '../target.ts'
 import { completed } from '../../../access/unanswered.ts'
 
 export async function readStatus(node: string, { target, access, signal }: Found): Promise<ReadingResult> {
   const origin = statusOrigin({ access, node, signal }, 'zsha status')
   const word = await readFacts(statusFacts(target, { namesRenamed: true }), origin)
-  const [runsOn, services, alive] = (['runsOn', 'services', 'alive'] as const).map(key => readable(() => word[key]))
-  const hostIo = readable(() => word.hostIo)
-  const isReplaced = Object.keys(target.readings ?? {}).some(name => name.startsWith(statusRead))
+  const [runsOn, services, alive] = (['runsOn', 'services', 'alive'] as const).map(key => ifReadable(() => word[key]))
+  const hostIo = ifReadable(() => word.hostIo)
   return {
     told: runsOn ? `the management VM runs on ${runsOn.join(' and ') || 'no node'}` : '',
     facts: {
       'MN-VM Running On': runsOn?.join(' and ') ?? '',
       'ZStack HA Services': lines(services ?? []),
       'Consul Members': lines(alive ?? []),
-      ...(!isReplaced && detailsIn((await origin.ask()).raw, target)),
+      ...(!isStatusReplaced(target) && detailsIn((await origin.ask()).raw, target)),
       'Host I/O': hostIo ?? '',
     },
     working: [...new Set([runsOn, services, alive].flatMap(nodes => nodes ?? []))],
@@ -35,15 +35,17 @@ export async function readStatus(node: string, { target, access, signal }: Found
   }
 }
 
-/** What else must be the same after the faults. */
+/** What the built-in rules can add to the comparison after the faults. */
 function detailsIn(sections: Sections, target: ZstackTarget): Record<string, string> {
   const addresses = (name: 'managementAddress' | 'publicAddress'): string =>
-    addressesIn(readable(() => sections.optional(name))?.join('\n') ?? '').join(', ')
-  const services = readable(() => serviceRows(sections, target)) ?? []
-  const members = readable(() => memberRows(sections.optional('members') ?? [], target)) ?? []
+    addressesIn(ifReadable(() => sections.optional(name))?.join('\n') ?? '').join(', ')
+  const services = ifReadable(() => serviceRows(sections, target))
+  const members = ifReadable(() => memberRows(sections.optional('members') ?? [], target))
+  const sayMember = ({ address, isAlive, build = '' }: Member): string =>
+    `${address} ${isAlive ? 'alive' : 'not alive'} ${build}`
   return {
-    'Host names': lines(services.map(({ address, name }) => `${address} ${name}`)),
-    'Consul builds': lines(members.map(({ address, build = '' }) => `${address} ${build}`)),
+    ...(services && { 'ZStack HA Services': lines(services.map(({ address, name }) => `${address} ${name}`)) }),
+    ...(members && { 'Consul Members': lines(members.map(sayMember)) }),
     'Management Node IP': addresses('managementAddress'),
     'Public Network IP': addresses('publicAddress'),
   }
@@ -52,7 +54,7 @@ function detailsIn(sections: Sections, target: ZstackTarget): Record<string, str
 export async function readConfiguration(node: string, { access, signal }: Found): Promise<ReadingResult> {
   const origin = statusOrigin({ access, node, signal }, 'zsha status-conf')
   const shown = await readFacts({ configuration: configurationFact }, origin)
-  const configuration = readable(() => shown.configuration)
+  const configuration = ifReadable(() => shown.configuration)
   if (configuration === null) throw new Error('it shows no configuration')
   if (configuration === undefined) return { told: '', ...withReasons(shown) }
   return {
@@ -63,7 +65,7 @@ export async function readConfiguration(node: string, { access, signal }: Found)
 
 export async function readVersion(node: string, { access, signal }: Found): Promise<ReadingResult> {
   const shown = await versionOn({ access, node, signal })
-  return { told: readable(() => shown.version) ?? '', ...withReasons(shown) }
+  return { told: ifReadable(() => shown.version) ?? '', ...withReasons(shown) }
 }
 
 export async function readLogs(node: string, { target, access, signal }: Found): Promise<ReadingResult> {

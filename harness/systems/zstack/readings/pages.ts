@@ -11,7 +11,7 @@ import { hostsPageRead } from '../facts/hosts-page.ts'
 import type { ZstackTarget } from '../target.ts'
 import { haSwitchIn, storagesIn, vmShown } from '../access/web-work.ts'
 import { words } from '../labels.ts'
-import { type Found, hostsResult, lines, statesOf, withReasons } from './results.ts'
+import { type Found, hostsResult, lines, sayHosts, withReasons } from './results.ts'
 
 /** Checks and assertions use these names in `needs`. */
 export { hostsPageRead }
@@ -80,8 +80,7 @@ async function readHostsPage(gui: ZstackGui, { target, signal }: Found): Promise
   }
   try {
     const hosts = await gui.hosts(signal)
-    const told = hosts.map(host => `${host.node} ${statesOf(host).join(', ')}`).join('; ')
-    const result = { told, ...hostsResult(hosts), ...withReasons(hosts) }
+    const result = { told: sayHosts(hosts), ...hostsResult(hosts), ...withReasons(hosts) }
     const doubt = result.unreadable?.find(({ isLeftOut }) => !isLeftOut)
     const { instead } = doubt ? await otherHeadings() : {}
     return instead ? { ...result, differs: doubt?.message, instead } : result

@@ -1,5 +1,5 @@
 // What ZStack's readings receive, and the results that several of them share.
-import { attemptToRead, Unreadable, unreadableIn } from '../../../unreadable.ts'
+import { ifReadable, unreadableIn } from '../../../unreadable.ts'
 import type { ReadingResult, Reader } from '../../contract/reading.ts'
 import type { Host } from '../access/hosts.ts'
 import type { ZstackTarget } from '../target.ts'
@@ -12,19 +12,17 @@ export function hostsResult(hosts: Host[]): Required<Pick<ReadingResult, 'facts'
       hosts: lines(hosts.map(host => `${host.node} ${statesOf(host).join(' ')}`)),
       'names of hosts': hosts.map(({ node }) => node).join('\n'),
     },
-    working: hosts.flatMap(host => (readable(() => host.status) === 'Connected' ? host.node : [])),
+    working: hosts.flatMap(host => (ifReadable(() => host.status) === 'Connected' ? host.node : [])),
   }
 }
 
-/** Those that are readable. */
-export function statesOf(host: Host): string[] {
-  return [readable(() => host.state), readable(() => host.status)].filter(word => word !== undefined)
+export function sayHosts(hosts: Host[]): string {
+  return hosts.map(host => `${host.node} ${statesOf(host).join(', ')}`).join('; ')
 }
 
-/** Use it beside `withReasons`, which names what is left out. */
-export function readable<T>(read: () => T): T | undefined {
-  const value = attemptToRead(read)
-  return value instanceof Unreadable ? undefined : value
+/** Those that are readable. */
+function statesOf(host: Host): string[] {
+  return [ifReadable(() => host.state), ifReadable(() => host.status)].filter(word => word !== undefined)
 }
 
 export function withReasons(value: object): Pick<ReadingResult, 'unreadable'> {

@@ -1,6 +1,6 @@
 // What `target new` learns about the cluster from `zsha status` on one node.
 import { expect, test } from 'vitest'
-import { introduction } from '../../../../harness/systems/zstack/setup.ts'
+import { introduction, setup } from '../../../../harness/systems/zstack/setup.ts'
 
 const status = `>>>MN-VM Running On
 10.0.1.11 : running
@@ -35,4 +35,19 @@ test.each([
     ...known,
     others: [{ name: 'nfs-2', addresses: { [network]: '10.0.1.12' } }],
   })
+})
+
+function introduced(printed: string, more = {}) {
+  const target = { nodes: [{ name: 'a', addresses: { management: '10.0.1.11' } }], ...more }
+  const run = async (command: string) => ({ code: 0, stdout: command === 'zsha status' ? printed : '', stderr: '' })
+  return setup.introduce({ target, console: () => ({ run }) } as never, 'a', new AbortController().signal)
+}
+
+test('a console with other words is still that of ZStack, and the target file can give the role', async () => {
+  const other = status.replace(': running', ': active')
+  const readings = { 'zsha-status.vm-node': { extract: '(\\S+) : active' } }
+  expect(await introduced(other)).toEqual({ role: 'zsha status answers', others: [] })
+  expect(await introduced(other, { readings })).toEqual({ role: known.role, others: [] })
+  expect(await introduced(other, { words: { running: 'active' } })).toMatchObject(known)
+  await expect(introduced('Welcome\n')).rejects.toMatchObject({ fact: 'zsha-status.vm-node' })
 })

@@ -1,5 +1,5 @@
 // Other wording gives the same facts of `zsha status`, or unreadable ones, and never other values.
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { askConsole } from '../../../../../harness/systems/zstack/access/console.ts'
@@ -49,6 +49,13 @@ test.for<[string, string | RegExp, string, object?]>([
   ['a failed member', 'alive ', 'FAILED', { alive: all.slice(1) }],
   ['a failed volume', 'done.', 'dd: Input/output error', { hostIo: 'dd: Input/output error' }],
   ['a failed volume and a trailer', 'done.', 'dd: I/O error\nBye', { hostIo: 'dd: I/O error' }],
+  ['the twin without its Consul', /Node  [^>]*/, 'Error retrieving members: connection refused\n', { alive: [] }],
+  [
+    "the twin's hanging volume",
+    'done.',
+    '/a cannot be written: no answer',
+    { hostIo: '/a cannot be written: no answer' },
+  ],
   ['an unknown state', 'running', 'active', { runsOn: unreadable }],
   ['a negated state', 'running', 'not running', { runsOn: unreadable }],
   ['a second copy in other words', 'running', 'running\nand on nfs-2', { runsOn: unreadable }],
@@ -99,16 +106,23 @@ test('a sample has what is readable, and no check takes the rest for an empty li
 })
 
 const seeds = Array.from({ length: 200 }, (_, seed) => rewordingOf('zstack', seed + 1))
-const outputs = readdirSync(join(import.meta.dirname, 'outputs'))
+const failedOver = recorded('outputs/simulator-failed-over.txt')
+const outputs = {
+  manual: withConfiguration,
+  healthy: recorded('outputs/simulator-healthy.txt'),
+  'failed over': failedOver,
+  'no takeover': failedOver.replace(/.* : running\n/, ''),
+  'split brain': failedOver.replace(' : running\n', ' : running\n192.168.93.4 : running\n'),
+  'broken volume': failedOver.replace('done.', 'dd: Input/output error'),
+}
 
 test('200 rewordings of the recorded outputs give no other value, and leave most facts readable', () => {
-  const results = outputs.flatMap(file => {
-    const printed = recorded(`outputs/${file}`)
+  const results = Object.entries(outputs).flatMap(([state, printed]) => {
     const plain = factsIn(printed)
     return seeds.flatMap((rewording, index) =>
       Object.entries(factsIn(rewording.console(printed)))
         .filter(([fact]) => plain[fact] !== unreadable && plain[fact] !== null)
-        .map(([fact, value]) => ({ file, seed: index + 1, fact, value, plain: plain[fact] })),
+        .map(([fact, value]) => ({ state, seed: index + 1, fact, value, plain: plain[fact] })),
     )
   })
   const read = results.filter(({ value }) => value !== unreadable)
