@@ -4,6 +4,7 @@ import { scenariosOf } from '../../../../../harness/check.ts'
 import { judgeBy } from '../../../../../harness/checks/judge.ts'
 import { consistentStatus } from '../../../../../harness/checks/status/consistent-status.ts'
 import type { HistoryEvent } from '../../../../../harness/history/history.ts'
+import { health } from '../../../../../harness/systems/zstack/checks/health.ts'
 import { views } from '../../../../../harness/systems/zstack/checks/views.ts'
 import { every, frame, inOrder } from '../../../checks/small-clusters.ts'
 
@@ -11,7 +12,7 @@ const nodes = ['nfs-1', 'nfs-2', 'nfs-3']
 const until = 90
 
 /** The web UI shows the last host as disconnected until the given time. The platform never does. */
-function judged(disconnectedUntilS: number): unknown {
+function judged(disconnectedUntilS: number, console: object = {}): unknown {
   const hosts = (t: number) =>
     nodes.map(node => ({
       node,
@@ -24,7 +25,7 @@ function judged(disconnectedUntilS: number): unknown {
     ...frame({ nodes, faults: [], until, promises: ['views-agree'], bounds: { viewsAgreeMs: 30_000 } }),
     ...nodes.flatMap(node => [
       ...every(3000, until, t =>
-        sample(t, 'console', { runsOn: ['nfs-1'], services: nodes, alive: nodes, hostIo: 'done.' }, node),
+        sample(t, 'console', { runsOn: ['nfs-1'], services: nodes, alive: nodes, hostIo: 'done.', ...console }, node),
       ),
       ...every(500, until, t => sample(t, 'flight', { copies: node === 'nfs-1' ? 1 : 0 }, node)),
     ]),
@@ -47,4 +48,20 @@ test('a host that is disconnected in the web UI but connected in the API', () =>
       ],
     ]
   `)
+})
+
+test('members that are unreadable are no agreement, and those that are not checked are left out', () => {
+  expect(judged(0, { alive: null, without: { alive: 'unreadable' } })).toEqual([
+    expect.stringMatching(/^unknown: Haywire could not read the Consul members on nfs-1/),
+  ])
+  expect(judged(0, { alive: null, without: { alive: 'not checked' } })).toEqual([expect.stringMatching(/^pass/)])
+})
+
+test.for([
+  ['unreadable', ['nfs-1'], null],
+  ['not checked', ['nfs-1'], undefined],
+  ['unreadable', [], 'the console of nfs-1 said that the VM runs on no node'],
+] as const)('the health of a sample whose services are %s, with the VM on %j', ([services, runsOn, problem]) => {
+  const sample = { runsOn: [...runsOn], services: [], alive: nodes, hostIo: 'done.', without: { services } }
+  expect(health.wrongOn?.('nfs-1', sample, nodes.length)).toBe(problem)
 })
