@@ -159,6 +159,16 @@ test.for<[string, string, HistoryEvent[][], Setting?]>([
   expect(verdictsOn(viewOf(arp, setting))).toBe(verdicts)
 })
 
+test('each of two addresses has its own owner and its own announcements', () => {
+  const second = (...events: HistoryEvent[][]): HistoryEvent[] =>
+    events.flat().map(one => ({ ...one, probe: 'db-arp' }))
+  const target = { doors: [{ name: 'web' }, { name: 'db' }], activeActive: true as const }
+  const verdicts = [second(replies('n2', 0, 40)), second(moves())].map(db =>
+    verdictsOn(viewOf([moves(), announces(13, 'n2'), db], { target })),
+  )
+  expect(verdicts).toEqual(['- pass', '- fail'])
+})
+
 test('a scenario can be exempt', () => {
   const view = viewOf([moves()])
   const exemptions = [{ check: announced, during: 'scenario' as const, why: 'a reason' }]
