@@ -55,7 +55,7 @@ export function send(request: Request, options: SendOptions): Promise<Response> 
   const { secure, headers, expect } = request.http
   const only = wantsAll(request.http) ? undefined : expect === undefined ? 'the status' : `the text ${expect}`
   return taped(
-    () => ({ ...httpQuestion({ ...request, secure }), only }),
+    () => ({ ...httpQuestion({ ...request, secure, headers }), only }),
     () => sendNow(request, options),
     response => ({
       answer: response,

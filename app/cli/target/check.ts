@@ -102,7 +102,7 @@ async function testTarget(target: Target, file: string, options: Options, print:
   const healthy = findings.some(({ what, works }) => what === 'health' && works)
   const broken = findings.filter(({ works }) => !works)
   // The owner can then repair all of them at once.
-  const isOnlyWording = broken.length > 0 && broken.every(({ unreadable }) => unreadable)
+  const isOnlyWording = broken.length > 0 && broken.every(({ unreadable, notRecorded }) => unreadable ?? notRecorded)
   const read = healthy || isOnlyWording ? await readInPeace(target, print) : nothingRead
   // What a broken cluster shows must not end up in the file.
   const { readings, accepted } = healthy ? read : { ...read, accepted: nothingRead.accepted }

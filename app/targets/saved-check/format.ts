@@ -93,9 +93,33 @@ function parsed(text: string, path: string): unknown {
   }
 }
 
+/** Leaves out the longest answers, and every other answer to their questions, until the file can be read again. */
+export function savedCheckText(
+  saved: SavedCheck,
+  limitBytes: number = sizeLimitBytes,
+): { text: string; leftOut: number } {
+  const text = readableText(saved)
+  const excess = Buffer.byteLength(text) - limitBytes
+  if (excess <= 0 || saved.exchanges.length === 0) return { text, leftOut: 0 }
+  const sized = [...Map.groupBy(saved.exchanges, ({ at, ask }) => `${at}\n${ask}`).values()].map(same => ({
+    same,
+    size: Buffer.byteLength(readableText(same.map(exchange => [exchange, saved.pages[exchange.page ?? -1]]))),
+  }))
+  let freed = 0
+  const dropped = new Set(
+    sized
+      .toSorted((a, b) => b.size - a.size)
+      .flatMap(({ same, size }) => ((freed += size) - size < excess ? same : [])),
+  )
+  const exchanges = saved.exchanges.filter(exchange => !dropped.has(exchange))
+  const pages = saved.pages.map((page, place) => (exchanges.some(exchange => exchange.page === place) ? page : []))
+  const rest = savedCheckText({ ...saved, exchanges, pages }, limitBytes)
+  return { ...rest, leftOut: rest.leftOut + dropped.size }
+}
+
 /** JSON for people to review: a text of several lines is a list of them, and whatever is short takes one line. */
-export function savedCheckText(saved: SavedCheck): string {
-  return `${withControlsEscaped(laidOut(JSON.parse(JSON.stringify(saved)), ''))}\n`
+function readableText(data: object): string {
+  return `${withControlsEscaped(laidOut(JSON.parse(JSON.stringify(data)), ''))}\n`
 }
 
 const lineLength = 240

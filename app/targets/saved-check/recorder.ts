@@ -65,10 +65,10 @@ export class Recorder implements Tape {
     const exchanges: Exchange[] = []
     const latest = new Map<string, { exchange: Exchange; outcome: string }>()
     for (const { during, at, ask, only, ...raw } of without([...this.secrets], this.#asked.map(exchangeOf))) {
-      const { shows, ...state }: PageState = Object(raw.answer)
+      const { shows, status }: PageState = Object(raw.answer)
       const page = shows && placeOf(savedPage(maskedPage(shows)), pages)
       const question = { during, at, ask: maskedAsk({ at, ask }), only }
-      const outcome = page === undefined ? maskedAnswer(raw, this.mark) : { answer: state, page }
+      const outcome = page === undefined ? maskedAnswer(raw, this.mark) : { answer: { status }, page }
       const [key, same] = [JSON.stringify(question), JSON.stringify(outcome, withoutDuration)]
       const before = latest.get(key)
       if (before?.outcome === same) before.exchange.times = (before.exchange.times ?? 1) + 1

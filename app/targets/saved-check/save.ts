@@ -46,7 +46,7 @@ export async function saveCheck(
     for (const secret of [target, found ?? target].flatMap(secretsInTarget)) recorder.secrets.add(secret)
     const secrets = [...recorder.secrets]
     const told = without(secrets, { file, printed, ending, target, found: found && changesTo(target, found) })
-    const { text, leftOut } = withinLimit({
+    const { text, leftOut } = savedCheckText({
       format,
       haywire: haywireVersion(),
       savedAt: new Date().toISOString(),
@@ -76,26 +76,6 @@ function changesTo(written: Target, found: Target): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(found).filter(([key, value]) => !isDeepStrictEqual(value, written[key as keyof Target])),
   )
-}
-
-/** Leaves out the longest answers, and every other answer to their questions, until the file can be read again. */
-function withinLimit(saved: SavedCheck, leftOut = 0): { text: string; leftOut: number } {
-  const text = savedCheckText(saved)
-  const excess = Buffer.byteLength(text) - sizeLimitBytes
-  if (excess <= 0 || saved.exchanges.length === 0) return { text, leftOut }
-  const sized = [...Map.groupBy(saved.exchanges, ({ at, ask }) => `${at}\n${ask}`).values()].map(same => ({
-    same,
-    size: JSON.stringify(same.map(exchange => [exchange, saved.pages[exchange.page ?? -1]])).length,
-  }))
-  let freed = 0
-  const dropped = new Set(
-    sized
-      .toSorted((a, b) => b.size - a.size)
-      .flatMap(({ same, size }) => ((freed += size) - size < excess ? same : [])),
-  )
-  const exchanges = saved.exchanges.filter(exchange => !dropped.has(exchange))
-  const pages = saved.pages.map((page, place) => (exchanges.some(exchange => exchange.page === place) ? page : []))
-  return withinLimit({ ...saved, exchanges, pages }, leftOut + dropped.size)
 }
 
 function notesOn(path: string, secrets: string[], leftOut: number): string[] {

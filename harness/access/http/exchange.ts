@@ -52,24 +52,27 @@ export const brisk: HttpTimeouts = { connectMs: 1000, answerMs: 10_000 }
 export const longTimeouts: HttpTimeouts = { connectMs: 10_000, answerMs: 30_000 }
 
 /** Network and product errors are results, not rejections. */
-export function exchangeHttp(
+export async function exchangeHttp(
   place: HttpPlace,
   wanted: HttpRequest,
   { connectMs, answerMs }: HttpTimeouts,
   signal?: AbortSignal,
 ): Promise<HttpExchange> {
-  return taped(
+  // The tape has it in the form of a probe's response, so that either may answer the other's request.
+  const outcome = await taped<HttpResponse | { error: string; sent: boolean }>(
     () => httpQuestion({ ...place, ...wanted, secure: place.secureContext !== undefined }),
     async () => {
       const socket = await connected(place, connectMs, signal)
       if (!('write' in socket)) return { error: socket.error, sent: false }
-      return answered(socket, place, wanted, answerMs, signal)
+      const ended = await answered(socket, place, wanted, answerMs, signal)
+      return 'answer' in ended ? ended.answer : ended
     },
-    outcome => ({
-      answer: 'error' in outcome && outcome.error === abortedError ? { ...outcome, error: 'timeout' } : outcome,
-      secrets: sessionsIn(wanted, 'answer' in outcome ? outcome.answer : undefined),
+    ended => ({
+      answer: 'error' in ended && ended.error === abortedError ? { ...ended, error: 'timeout' } : ended,
+      secrets: sessionsIn(wanted, 'error' in ended ? undefined : ended),
     }),
   )
+  return 'error' in outcome ? outcome : { answer: outcome }
 }
 
 /** Like `exchangeHttp`, but takes the address, the server's name and the path from a URL, and has one time limit. */

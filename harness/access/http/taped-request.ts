@@ -10,11 +10,13 @@ interface Asked {
   secure: boolean | undefined
   method: string
   path: string
+  headers?: Record<string, string> | undefined
   body?: string | undefined
 }
 
-export function httpQuestion({ host, port, secure, method, path, body }: Asked): Question {
-  const ask = `${method} ${path}${body === undefined ? '' : `\n${body}`}`
+export function httpQuestion({ host, port, secure, method, path, headers = {}, body }: Asked): Question {
+  const login = Object.keys(headers).some(isCredential) ? ' with a login' : ''
+  const ask = `${method} ${path}${login}${body === undefined ? '' : `\n${body}`}`
   return { at: `${secure ? 'https' : 'http'}://${bracketed(host)}:${port}`, ask }
 }
 
@@ -28,12 +30,16 @@ export function sessionsIn(
 ): string[] {
   const sent = Object.entries(request.headers ?? {}).flatMap(([name, value]) => {
     if (/^cookie$/i.test(name)) return value.split(';').map(valueOfCookie)
-    return /auth|session|[cx]srf/i.test(name) || isSecretLabel(name) ? value.replace(/^\w+ +/, '') : []
+    return isCredential(name) ? value.replace(/^\w+ +/, '') : []
   })
   const set = (response?.headers['set-cookie'] ?? []).map(cookie => valueOfCookie(cookie.split(';')[0] ?? ''))
   const isLogin = /pass(?:word|wd)|secret/i.test(request.body ?? '')
   const ids = isLogin ? (response?.body.match(/(?<=")(?=[^"]{0,99}\d)[\w.~+/=-]{16,}(?="(?!\s*:))/g) ?? []) : []
   return [...sent, ...set, ...ids].filter(({ length }) => length >= shortestSession)
+}
+
+function isCredential(header: string): boolean {
+  return /auth|cookie|session|[cx]srf/i.test(header) || isSecretLabel(header)
 }
 
 function valueOfCookie(cookie: string): string {

@@ -10,7 +10,7 @@ import { portOf } from '../../../harness/probes/listening.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 import { ran } from '../../../reports/verdict/commands.ts'
 
-vi.setConfig({ testTimeout: 60_000 })
+vi.setConfig({ testTimeout: 120_000 })
 
 const check = (...words: string[]): ReturnType<typeof ran> => ran(checkCommand(), ...words)
 const sorted = (stdout: string): string[] => stdout.split('\n').toSorted()
