@@ -129,14 +129,15 @@ export function onNodesOf<Commands extends { env?: NodeEnv }>(
 
 /** `onNodes.env`, and the facts of the target that commands use. Throws an AccessError if a secret cannot be read. */
 export function nodeEnvOf(
-  target: Target & { onNodes?: { env?: NodeEnv }; checks?: object },
+  target: Target & { onNodes?: { env?: NodeEnv }; checks?: object; promises?: string[] },
   node?: string,
 ): Record<string, string> {
-  const { nodes, workload, checks } = target
+  const { nodes, workload, checks, promises: guarantees } = target
   const onNodes = onNodesOf(target, node)
   const facts = {
     HAYWIRE_NODES: nodes.flatMap(({ name, role }) => (role === 'proxy' ? [] : name)).join(' '),
     ...(workload && { HAYWIRE_WORKLOAD: '1' }),
+    ...(guarantees?.includes('two-way-replication') && { HAYWIRE_TWO_WAY: '1' }),
   }
   const used = Object.entries(facts).filter(([name]) => JSON.stringify([onNodes, checks]).includes(name))
   return { ...valuesOf(onNodes.env, target.kubernetes), ...Object.fromEntries(used) }

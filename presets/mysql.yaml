@@ -201,11 +201,11 @@ onNodes:
         fail "this server and $source replicate from each other. Set onNodes.env.VIP to the primary's virtual address"
       fi
     fi
-  # If two servers replicate from each other, only the direction away from the primary counts.
+  # If two servers replicate from each other, the way back counts only with the guarantee two-way-replication.
   replicatesFrom: |
     eval "$SQL_FUNCTIONS"
     read_state sql --host=localhost || fail "$said"
-    has_role || echo "$upstream"
+    [ -z "$HAYWIRE_TWO_WAY" ] && has_role || echo "$upstream"
   readContent: eval "$SQL_FUNCTIONS"; on_node "select name, content from $records $ours"
   logs: { failOn: got signal (6|11) }
 # The client connects to the VIP, or else through the target's TCP endpoints, and otherwise finds the primary.

@@ -49,6 +49,11 @@ describe('on a node', () => {
       `this server has no source, and is read-only or lacks ${elsewhere}`,
     ],
     ['one of a pair, with the VIP', { STATE: writable + follows('Yes', 'Yes'), VIP: `${here}/24` }, 'primary, healthy'],
+    [
+      'the same, with the guarantee two-way-replication',
+      { STATE: writable + follows('Yes', 'Yes'), VIP: here, HAYWIRE_TWO_WAY: '1' },
+      'primary, db-2, healthy',
+    ],
     ['the other', { STATE: writable + follows('Yes', 'Yes'), VIP: elsewhere, REPLICA: '2' }, 'db-2, healthy'],
     [
       'one of a pair, if no VIP is set',

@@ -87,6 +87,7 @@ const target = z.object({
     .optional()
     .describe('Unless a limit forbids it, a deposed primary may keep claiming its role while it cannot commit.'),
   alwaysFences: z.boolean().optional().describe('The target states the guarantee always-fences.'),
+  twoWayReplication: z.boolean().optional().describe('The target states the guarantee two-way-replication.'),
   lacks: z
     .array(z.string())
     .optional()

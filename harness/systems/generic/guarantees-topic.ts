@@ -17,6 +17,7 @@ export const guaranteesTopic: SetupTopic = {
       'no-record-stored-twice': 'no record is duplicated',
       'records-keep-their-order': 'records are listed in the order in which they were written',
       'quorum-shrinks': 'a node that stops gracefully no longer counts towards the majority',
+      'two-way-replication': 'the primary of a pair also replicates from its standby',
     }),
 }
 

@@ -22,6 +22,7 @@ export const guaranteeNames = [
   'fencing',
   'always-fences',
   'quorum-shrinks',
+  'two-way-replication',
 ] as const
 
 export const guarantee = z

@@ -1,4 +1,5 @@
 // The rule for the direction of replication: every standby follows the primary, and the primary follows nobody.
+// In a pair with two-way replication, the primary follows its standby too.
 
 export const upstreamProbe = 'upstream'
 export const directionCheck = 'standbys-follow-the-primary'
@@ -11,6 +12,8 @@ export interface Direction {
   primary: string
   /** by node, without the witnesses */
   upstreams: ReadonlyMap<string, Upstream>
+  /** the target guarantees `two-way-replication` */
+  isTwoWay?: boolean
 }
 
 /** What is wrong with the direction; undefined if nothing is. */
@@ -33,6 +36,7 @@ export function sayDirection({ primary, upstreams }: Direction): string {
 /** The same for one node. */
 export function wrongAt(node: string, upstream: Upstream, direction: Direction): string | undefined {
   const { primary } = direction
+  if (node === primary && direction.isTwoWay) return wrongReturn(upstream, direction)
   if (node === primary)
     return upstream.kind === 'none' ? undefined : `the primary ${node} replicates from ${upstream.name}`
   if (upstream.kind === 'none') return `${node} does not replicate from any node, while ${primary} is primary`
@@ -44,6 +48,14 @@ export function wrongAt(node: string, upstream: Upstream, direction: Direction):
   return upstream.kind === 'endpoint' || reachesPrimary(upstream.name, direction)
     ? undefined
     : `${node} replicates from ${upstream.name}, which does not lead to the primary ${primary}`
+}
+
+/** While the standby is away, the primary may still name it, or have noticed the loss. */
+function wrongReturn(upstream: Upstream, { primary, upstreams }: Direction): string | undefined {
+  const standby = upstreams.keys().find(node => node !== primary)
+  if (standby === undefined || (upstream.kind === 'node' && upstream.name === standby)) return undefined
+  const instead = upstream.kind === 'none' ? '' : `, but from ${JSON.stringify(upstream.name)}`
+  return `the primary ${primary} does not replicate from its standby ${standby}${instead}`
 }
 
 function reachesPrimary(standby: string, { primary, upstreams }: Direction): boolean {

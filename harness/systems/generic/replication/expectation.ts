@@ -10,7 +10,7 @@ import { primariesAmong } from '../sampler/primaries.ts'
 import { askedStatus, type Status } from '../sampler/status.ts'
 import type { GenericTarget } from '../target.ts'
 import { shardsOf, type Shard } from '../topology/shard-members.ts'
-import { directionCheck, sayDirection, wrongIn } from './direction.ts'
+import { directionCheck, sayDirection, wrongIn, type Direction } from './direction.ts'
 
 type Primary = PollResult<string | undefined>
 
@@ -35,7 +35,9 @@ export async function expectReplication(
   if (access.target.onNodes.replicatesFrom === undefined) return
   await story.expect(message('step.replication-direction', 'the direction of replication'), {
     check: directionCheck,
-    expected: message('reason.standbys-follow-the-primary', 'every standby replicates from the primary'),
+    expected: replicatesBothWays(access.target)
+      ? message('reason.two-way-replication', 'both nodes replicate from each other')
+      : message('reason.standbys-follow-the-primary', 'every standby replicates from the primary'),
     within,
     every: '1s',
     look: signal => directionNow(access, signal, status),
@@ -47,13 +49,21 @@ export async function directionNow(
   signal: AbortSignal,
   status = askedStatus(access),
 ): Promise<Primary> {
-  const all = await Promise.all(shardsOf(access.target).map(shard => directionIn(shard, signal, status)))
+  const asking = { isTwoWay: replicatesBothWays(access.target), signal, status }
+  const all = await Promise.all(shardsOf(access.target).map(shard => directionIn(shard, asking)))
   const wrong = all.filter(({ satisfied }) => !satisfied)
   const observed = (wrong.length > 0 ? wrong : all).flatMap(one => one.observed || []).join('; ')
   return { value: all[0]?.value, satisfied: wrong.length === 0, observed }
 }
 
-async function directionIn({ service, nodes: names }: Shard, signal: AbortSignal, status: Status): Promise<Primary> {
+export function replicatesBothWays({ promises: guarantees }: GenericTarget): boolean {
+  return guarantees.includes('two-way-replication')
+}
+
+async function directionIn(
+  { service, nodes: names }: Shard,
+  { isTwoWay, signal, status }: { isTwoWay: boolean; signal: AbortSignal; status: Status },
+): Promise<Primary> {
   const nodes = names.map(name => ({ name }))
   const [{ primaries }, upstreams] = await Promise.all([
     primariesAmong(nodes, { status, service, signal }),
@@ -62,7 +72,13 @@ async function directionIn({ service, nodes: names }: Shard, signal: AbortSignal
   const [primary, ...others] = primaries
   if (primary === undefined || others.length > 0)
     return unlike(undefined, `not exactly one node is primary${service === undefined ? '' : ` of ${service}`}`)
-  const direction = { primary, upstreams: new Map(upstreams) }
+  const direction = { primary, isTwoWay, upstreams: new Map(upstreams) }
   const wrong = wrongIn(direction)
-  return { value: primary, satisfied: wrong === undefined, observed: wrong ?? sayDirection(direction) }
+  const observed = wrong === undefined ? sayDirection(direction) : wrong + adviceOn(direction)
+  return { value: primary, satisfied: wrong === undefined, observed }
+}
+
+function adviceOn(direction: Direction): string {
+  const isRing = direction.upstreams.size === 2 && wrongIn({ ...direction, isTwoWay: true }) === undefined
+  return isRing ? ' (if both nodes should replicate from each other, add `two-way-replication` to `guarantees`)' : ''
 }

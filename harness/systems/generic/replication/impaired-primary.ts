@@ -73,8 +73,9 @@ function gapsDuring(view: ScenarioView, fault: FaultTimeline): SampleRun[] {
     .flatMap(node => confirmedBad(term.map(round => sampleOf(round, complaintAbout(node, round)))))
 }
 
-/** If no standby follows the primary, the fault may be the cause. */
+/** If no standby follows the primary, the fault may be the cause. It may also keep the primary from following one. */
 function complaintAbout(node: string, round: Observation): Problem {
+  if (round.isTwoWay && node === round.primary) return undefined
   const upstream = round.upstreams.get(node)
   return isFollowed(round) && upstream ? wrongAt(node, upstream, round) : undefined
 }

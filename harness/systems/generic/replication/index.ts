@@ -12,7 +12,7 @@ import type { GenericTarget } from '../target.ts'
 import { forEachShard } from '../topology/each-service.ts'
 import { nodesOfShards, shardsOf } from '../topology/shard-members.ts'
 import { directionCheck, upstreamProbe } from './direction.ts'
-import { directionNow } from './expectation.ts'
+import { directionNow, replicatesBothWays } from './expectation.ts'
 import { presentUpstream } from './lane.ts'
 import { replicasHaveTheSameRecords } from './replicas-have-the-same-records.ts'
 import { standbysFollowThePrimary } from './standbys-follow-the-primary.ts'
@@ -20,11 +20,17 @@ import { replicationKeys } from './keys.ts'
 
 export const replication: Feature = {
   ...replicationKeys,
-  validate({ nodes, onNodes, onThisHost, workload, bounds: limits, services }, wrong) {
+  validate(target, wrong) {
+    const { nodes, onNodes, onThisHost, workload, bounds: limits, services } = target
     const hasPrimary = onNodes.holds !== undefined
     if (onNodes.replicatesFrom !== undefined && (!hasPrimary || dataNodesOf(nodes).length < 2))
       wrong(['onNodes', 'replicatesFrom'], 'needs `onNodes.isPrimary`, and at least two nodes that are not witnesses')
-    const members = shardsOf({ nodes, ...(services && { services }) }).flatMap(shard => shard.nodes)
+    const shards = shardsOf({ nodes, ...(services && { services }) })
+    if (replicatesBothWays(target) && onNodes.replicatesFrom === undefined)
+      wrong(['promises'], '`two-way-replication` needs `onNodes.replicatesFrom`')
+    else if (replicatesBothWays(target) && shards.some(shard => shard.nodes.length !== 2))
+      wrong(['promises'], '`two-way-replication` needs exactly two nodes with data')
+    const members = shards.flatMap(shard => shard.nodes)
     const shared = members.find((node, index) => members.indexOf(node) < index)
     if (onNodes.replicatesFrom !== undefined && shared !== undefined)
       wrong(['onNodes', 'replicatesFrom'], `names one upstream for each node, but several services list ${shared}`)
@@ -49,6 +55,7 @@ export const replication: Feature = {
   ],
   trials: ({ onNodes }) =>
     onNodes.replicatesFrom === undefined ? [] : [{ key: 'onNodes.replicatesFrom', see: tryDirection }],
+  noted: target => (replicatesBothWays(target) ? { twoWayReplication: true } : {}),
   presenters: { [upstreamProbe]: presentUpstream },
   observers: parts => (parts.checks.includes(directionCheck) ? [firstAnswers(parts)] : []),
   checks: [forEachShard(standbysFollowThePrimary), replicasHaveTheSameRecords],

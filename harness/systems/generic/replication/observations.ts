@@ -31,10 +31,11 @@ export function observationsIn(
       typeof one.value?.holds === 'boolean' ? { ...one, value: one.value.holds } : [],
     ),
   ])
+  const isTwoWay = view.run?.target?.twoWayReplication === true
   return roundsOf(sources).flatMap(({ t, end, answers }, round, rounds) => {
     const [primary, ...others] = answers.flatMap(({ node, value }) => (value === true ? node : []))
     if (primary === undefined || others.length > 0) return []
-    const observation = { t, end, primary, upstreams: new Map(), readings: new Map() } satisfies Observation
+    const observation = { t, end, primary, isTwoWay, upstreams: new Map(), readings: new Map() } satisfies Observation
     for (const [source, { node, value, t: to }] of answers.entries()) {
       if (!isRecord(value)) continue
       const from = rounds[round - 1]?.answers[source]?.t ?? -Infinity
@@ -72,7 +73,8 @@ export function amongSurvivors(view: ScenarioView, phase: Phase, to = phase.to):
   const away = new Set(nodes.filter(isAway))
   for (const lost of away)
     for (const [node, upstream] of before?.upstreams ?? [])
-      if (lost !== before?.primary && upstream.kind === 'node' && upstream.name === lost) away.add(node)
+      if (![lost, node].includes(before?.primary ?? '') && upstream.kind === 'node' && upstream.name === lost)
+        away.add(node)
   return observationsIn(
     view,
     { from: phase.from, to },

@@ -1,5 +1,6 @@
 // A primary that goes silent closes no connection. Its standby may go on naming it, and notice the loss only when the
 // primary is back and resets that connection. Until then, its answers do not show that replication has recovered.
+// With two-way replication, the same holds for a primary whose standby goes silent.
 import type { ScenarioView } from '../../../check.ts'
 import type { Transition } from '../../../checks/analysis/health.ts'
 import type { Episode } from '../../../checks/analysis/phases.ts'
@@ -17,8 +18,8 @@ export function withoutStaleAnswers(
   heal: Transition,
 ): { seen: Observation[]; wereStale: boolean } {
   const all = observationsIn(view, heal)
-  const { primary = '', upstreams = [] } = all[0] ?? {}
-  if (!faults.some(({ node, effect }) => node === primary && effect && silencing.includes(effect)))
+  const { primary = '', upstreams = [], isTwoWay } = all[0] ?? {}
+  if (!faults.some(({ node, effect }) => (isTwoWay || node === primary) && effect && silencing.includes(effect)))
     return { seen: all, wereStale: false }
   const answers = takenIn({ from: requested, to: heal.from }, upstreamsOf(view).readings)
   const term = all.filter(one => one.primary === primary)

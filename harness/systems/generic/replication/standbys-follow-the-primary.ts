@@ -23,8 +23,6 @@ import { amongSurvivors, observationsIn, samplesIn, type Observation } from './o
 import { withoutStaleAnswers } from './stale-upstreams.ts'
 import { always } from '../../../checks/rules.ts'
 
-const expected = 'replication from the primary to every standby'
-
 const noTimeToFollow: Tolerance = {
   name: 'no-time-to-follow',
   allows:
@@ -41,7 +39,8 @@ export const standbysFollowThePrimary: Check = {
   required: 'always',
   statement:
     'Before the first fault, while the primary is only impaired, and after each failover or recovery, ' +
-    'every standby replicates from the current primary, and the primary from nobody.',
+    'every standby replicates from the current primary, and the primary from nobody. ' +
+    'With the guarantee `two-way-replication`, the primary also replicates from its standby, unless that is away.',
   bounds: ['convergenceMs'],
   tolerances: [restartToRejoin, noTimeToFollow, standbyReconnects],
   needs: ['upstream'],
@@ -51,7 +50,7 @@ export const standbysFollowThePrimary: Check = {
     const limit = limitOf(view, 'convergenceMs')
     if (!limit) return unknown(missingLimit('convergenceMs'))
     const { baseline, cluster } = phasesOf(view)
-    const rule = { expected, limit, probe: upstreamProbe, gapMs: expectedGapMs(view, upstreamProbe) }
+    const rule = { expected: expectedIn(view), limit, probe: upstreamProbe, gapMs: expectedGapMs(view, upstreamProbe) }
     const heals = cluster.episodes.flatMap(episode => {
       const heal = afterHeal(view, episode)
       return heal.from < heal.to ? { ...heal, ...withoutStaleAnswers(view, episode, heal) } : []
@@ -65,7 +64,7 @@ export const standbysFollowThePrimary: Check = {
       isDue: !leftNoTime(view, phase),
     }))
     const judged = [
-      { ...judgeBaseline(observationsIn(view, baseline)), isDue: true },
+      { ...judgeBaseline(observationsIn(view, baseline), rule), isDue: true },
       ...failovers,
       // Between two faults, the scenario's own assertion waits for the direction if the cluster has time to recover.
       ...heals.map(heal => ({
@@ -116,6 +115,10 @@ export function awaitsStandbys(view: ScenarioView): boolean {
   return shards.length === 0 ? lacksStandbys(view) : shards.some(shard => lacksStandbys(shard.view))
 }
 
+function expectedIn({ run }: ScenarioView): string {
+  return `replication ${run?.target?.twoWayReplication ? 'in both directions' : 'from the primary to every standby'}`
+}
+
 function lacksStandbys(view: ScenarioView): boolean {
   const phase = phaseAt(view, Infinity)
   if (phase.name !== 'failed-over') return false
@@ -164,7 +167,7 @@ function lostUpstreams(view: ScenarioView, phase: Phase, rule: TransitionRule): 
   )
 }
 
-function judgeBaseline(seen: Observation[]): JudgedTransition {
+function judgeBaseline(seen: Observation[], { expected }: Pick<TransitionRule, 'expected'>): JudgedTransition {
   const samples = seen.map(one => sampleOf(one, wrongIn(one)))
   const last = samples.at(-1)
   if (last && confirmedBad(samples).at(-1)?.to === last.t)

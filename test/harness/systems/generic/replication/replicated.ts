@@ -8,14 +8,17 @@ import { checkOf, readBack, write } from '../../../checks/operations.ts'
 type Events = (HistoryEvent | HistoryEvent[])[]
 export const nodes = ['a', 'b', 'c']
 
-/** The watch ends at 100 s. */
-export function viewWith(limits: LimitValues, ...events: Events): ScenarioView {
+export const viewWith = (limits: LimitValues, ...events: Events): ScenarioView => viewOn({}, limits, ...events)
+
+/** `facts` replace those of the target. The watch ends at 100 s. */
+export function viewOn(facts: object, limits: LimitValues, ...events: Events): ScenarioView {
   const target = {
     name: 'trio',
     system: 'described',
     twin: false,
     lacks: ['recorder'],
     nodes: nodes.map(name => ({ name, addresses: {} })),
+    ...facts,
   }
   const clock = { monotonicNs: '0', utc: '2026-01-01T00:00:00.000Z' }
   const history: HistoryEvent[] = [
