@@ -20,6 +20,7 @@ import { fenceParts, type FenceDevice } from './fence-devices.ts'
 import { forming } from './forming.ts'
 import { inspectsFromClient, placedInspections } from './inspections.ts'
 import { clients, networksOf, readdressed } from './networks.ts'
+import { withSecretsIn } from './paths.ts'
 
 const [shell, option, systemd] = systemdNeeds.command
 
@@ -116,7 +117,7 @@ function configuration(folder: string, machine: string, readdress: (text: string
 
 /** The target with the addresses and logins of this running twin. */
 function placed(target: GenericTarget, folder: string, lab: Lab): GenericTarget {
-  const there = JSON.parse(readdressed(JSON.stringify(target), target, lab)) as GenericTarget
+  const there = withSecretsIn(folder, JSON.parse(readdressed(JSON.stringify(target), target, lab)) as GenericTarget)
   const { writeEach } = there.onThisHost
   const variables = Object.keys(there.onThisHost.env ?? {})
   const byClients = (command: string): string => onClientMachine(lab, command, { variables })

@@ -73,6 +73,13 @@ test("an endpoint that is a command runs on the clients' machine", () => {
   expect(twin.described()).toMatchObject({ doors: { sql: { command } } })
 })
 
+test("a variable's secret may be a file of the folder", () => {
+  const yaml = `${target()}clientCommands: { env: { A: 'file:own', B: 'file:other' } }`
+  const path = folder({ 'target.yaml': yaml, Dockerfile: '', own: 'secret' })
+  const env = { A: { secret: `file:${path}/own` }, B: { secret: 'file:other' } }
+  expect(knownTwin(path).described()).toMatchObject({ onThisHost: { env } })
+})
+
 test('addresses become those of the lab, and nothing that only looks like them', () => {
   const nodes = [
     { name: 'a', addresses: { public: '192.0.2.11', inner: '10.77.1.11' } },
