@@ -14,6 +14,7 @@ export function transcript(system: string, name: string): string {
     .join('\n')
 }
 
+const vipLine = '2: eth0    inet 192.0.2.10/24 scope global secondary eth0'
 const vipRuns = 'role="Started" failed="false"><node name="db-1" id="1" cached="true"/></resource>'
 const vipIsStopped = 'role="Stopped" failed="false"/>'
 const crmMon = `<pacemaker-result api-version="2.25">
@@ -132,6 +133,13 @@ export const outputs: Outputs[] = [
   [/field Seats/, 'Seats: 50\nExpires: 2099-12-31', ['50', '5']],
   [/\$.role/, '{"role":"ACTIVE","peer":"STANDBY"}', ['"ACTIVE","peer":"STANDBY', '"STANDBY","peer":"ACTIVE']],
   [/\$.results/, '{"results":[{"id":1}]}', ['{"id":1}', '']],
+  [
+    /APIIsReadyToGoMsg/,
+    JSON.stringify({ state: 'Done', result: '{"org.zstack.header.apimediator.APIIsReadyToGoReply":{"success":true}}' }),
+    ['true', 'false'],
+  ],
+  ...eitherWay(/ownsVip equals true/, /ownsVip equals false/, '{"ownsVip":true,"peerReachable":true}', 'true', 'false'),
+  [/ip -o address show to/, vipLine, [vipLine, '']],
   [/field Alarms/, 'Alarms: off\nBackup: off', ['off', 'on']],
   [/shopctl list/, 'Name     State\ntest-u1  active\nsales    active', ['test-u1  active\n', '']],
 ]

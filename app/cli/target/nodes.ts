@@ -41,9 +41,11 @@ export async function meetNodes(
   options: NodeOptions,
   say: (line: string) => void,
 ): Promise<Record<string, string>> {
-  const { networks, user: usualUser, entries } = system.setup
+  const { networks, user: usualUser, entries, pairAdvice } = system.setup
   const hostKeys = new Map(options.hostKey.map(hostKeyOf))
   const drafts = options.node.map(draftOf)
+  // With prompts, further nodes may still be added.
+  if (pairAdvice && drafts.length === 2 && !answers.asker) throw new ExitError(exitCodes.usage, pairAdvice)
   if (drafts.length === 0) drafts.push(placeOf(await answers.text('Address of a node', '--node NAME=ADDRESS')))
   const user = options.user ?? (await answers.text('SSH user', '--user', usualUser))
   const how = options.login ?? (await askHow(user, answers, say))
@@ -172,7 +174,7 @@ async function introduced(
     exitCodes.unfit,
     `${ssh.user} can log in to ${called}, but gets no ${displayId('system', system.name)} console: ` +
       `${explainError(trouble)}\n` +
-      'If a command opens the console, pass it with --console',
+      ['If a command opens the console, pass it with --console', system.setup.pairAdvice ?? []].flat().join('\n'),
     { cause: trouble },
   )
 }

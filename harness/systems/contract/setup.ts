@@ -10,6 +10,8 @@ export interface Setup<T extends Target = Target> {
   entries: readonly (string | undefined)[]
   /** the networks on which each node has an address; the first is the main one */
   networks: readonly [string, ...string[]]
+  /** if the system never has two nodes: what the owner of such a pair should do */
+  pairAdvice?: string
   /** the system's own part of a target file */
   asks: readonly SetupQuestion<T>[]
   /** optional groups of questions, which the user chooses from a list */

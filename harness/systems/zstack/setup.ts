@@ -4,6 +4,7 @@ import type { Introduction, Setup } from '../contract/setup.ts'
 import { ZstackGui } from './access/gui.ts'
 import { addressesIn, runningCopies, serviceRows } from './facts/rows.ts'
 import { Sections } from './facts/sections.ts'
+import { pairAdvice } from './pair-advice.ts'
 import { consoleLimitMs, printedStatus } from './access/printed-status.ts'
 import type { Target } from '../../target/target.ts'
 import { ifReadable, Unreadable } from '../../unreadable.ts'
@@ -16,6 +17,7 @@ export const setup: Setup<ZstackTarget> = {
   user: 'root',
   entries: [undefined],
   networks: ['management'],
+  pairAdvice,
   asks: [
     { key: 'managementVm.address', asks: 'Address of the management VM' },
     {

@@ -3,6 +3,9 @@ import { z } from 'zod'
 import { absolutePath, type ValuesOf } from '../../target/keys/fields.ts'
 import { address, nodes, secretRef, ssh, targetSchema } from '../../target/schema/common.ts'
 import type { Target } from '../../target/target.ts'
+import { pairAdvice } from './pair-advice.ts'
+
+const threeOrFive = 'management-node HA has three or five nodes'
 
 const webUrl = z.url({ protocol: /^https?$/ })
 
@@ -48,9 +51,16 @@ export interface ZstackTarget extends Target, ValuesOf<typeof keys> {}
 export const zstackTargetSchema = targetSchema<ZstackTarget>(['managementVm', 'address'], {
   system: z.literal('zstack').describe("`zstack` is ZStack's management-node HA."),
   nodes: nodes({
-    count: { min: 3, max: 5, else: 'management-node HA has three or five nodes' },
+    count: { min: 2, max: 5, else: threeOrFive },
     prompt: '#',
     network: 'management',
-  }).refine(({ length }) => length % 2 === 1, 'management-node HA has three or five nodes'),
+  })
+    .refine(({ length }) => length !== 4, threeOrFive)
+    // Also after other mistakes, which a pair's owner need not correct.
+    .refine(({ length }) => length !== 2, {
+      error: `${threeOrFive}. ${pairAdvice}`,
+      when: ({ value }) => Array.isArray(value),
+    })
+    .meta({ minItems: 3 }),
   ...keys,
 })

@@ -242,7 +242,11 @@ test.each([
     { hostKey: ['a=ssh-ed25519 AAAA'] },
     /no host key of the expected type ssh-ed25519/,
   ],
-  ['a console of another product', {}, /admin can log in to a, but gets no zstack console: .*\n.* with --console$/],
+  [
+    'a console of another product',
+    {},
+    /admin can log in to a, but gets no zstack console: .*\n.* with --console\n.*`extends: zsha2`/,
+  ],
 ])('%s: nothing is written', async (_, more, message) => {
   await using pair = await startPair()
   vi.stubEnv('LAB_7_PASSWORD', 'right')

@@ -184,6 +184,7 @@ test.for([
   [[], undefined, '/usr/lib/postgresql/17/bin/postgres -D /data', { extends: 'postgres' }],
   [[], undefined, 'keepalived', { system: 'generic' }],
   [[], { confirm: async () => true, ask: async () => 'x' }, 'pacemakerd\n[drbd_w_r0]', { extends: 'drbd' }],
+  [[], { confirm: async () => true, ask: async () => 'x' }, 'keepalived\n/usr/bin/zstack-hamon', { extends: 'zsha2' }],
   [[], undefined, 'journalctl -u patroni', { system: 'generic' }],
   [[], { confirm: async () => false }, 'patroni', { system: 'generic' }],
   [['extends=none'], undefined, 'patroni', { system: 'generic' }],

@@ -99,7 +99,7 @@ test.each([
     { managementVm: { ...managementVm, password: undefined } },
     'is missing; it must refer to a secret as env:NAME or file:/path',
   ],
-  ['nodes', { nodes: [node(1), node(2)] }, 'management-node HA has three or five nodes'],
+  ['nodes', { nodes: [1, 2, 3, 4].map(number => node(number)) }, 'management-node HA has three or five nodes'],
   ['businessVms', { businessVms: 'web-1' }, 'must be `all`, or a list of names: [web-1, web-2]'],
   ['bounds.outage', { bounds: { outage: 3 } }, '3 has no unit; add one, as in 40s (units: ms, s, min, h, d)'],
   ['mayLoose', { mayLoose: 'one node' }, 'unknown key; did you mean blastRadius?'],

@@ -45,6 +45,12 @@ export type ApiOutcome =
       code?: string | undefined
     }
 
+/** The API's address, and an account. */
+export interface ApiLogin {
+  managementVm: Partial<ZstackTarget['managementVm']> &
+    Pick<ZstackTarget['managementVm'], 'api' | 'username' | 'password'>
+}
+
 /** Refused logins, by address, account and password. This process never retries them. */
 const refusals = new Map<string, ApiError>()
 
@@ -65,10 +71,10 @@ export class ApiError extends Error {
 /** Uses one session for all requests. Call `close` to release it, because an account has a limited number. */
 export class ZstackApi implements AsyncDisposable {
   readonly #place: HttpPlace
-  readonly #vm: ZstackTarget['managementVm']
+  readonly #vm: ApiLogin['managementVm']
   #session: Promise<string> | undefined
 
-  constructor({ managementVm }: Pick<ZstackTarget, 'managementVm'>) {
+  constructor({ managementVm }: ApiLogin) {
     this.#vm = managementVm
     const { api } = managementVm
     this.#place = { ...placeOf(api), ...(api.startsWith('https:') ? { secureContext: createSecureContext() } : {}) }

@@ -1,9 +1,8 @@
 // Creates and reads zones through the API. Zones are stored in the platform's database, inside the VM's image.
 import { brisk, longTimeouts } from '../../../access/http/exchange.ts'
 import type { CreateAnswer, Writer, RecordReader } from '../../../workload/workload.ts'
-import { ZstackApi } from '../access/api.ts'
+import { ZstackApi, type ApiLogin } from '../access/api.ts'
 import { zones } from './writes.ts'
-import type { ZstackTarget } from '../target.ts'
 
 export interface Zone {
   uuid: string
@@ -23,7 +22,7 @@ export class ZstackZones implements Writer {
   readonly field = { longest: 2048, excluded: /[\u{10000}-\u{10FFFF}]/u }
   readonly #api: ZstackApi
 
-  constructor(target: Pick<ZstackTarget, 'managementVm'>) {
+  constructor(target: ApiLogin) {
     this.#api = new ZstackApi(target)
   }
 
@@ -43,13 +42,14 @@ export class ZstackZones implements Writer {
         node: 'api',
         forClients: true,
         read: async (prefix, signal) => (await zonesCalled(prefix, this.#api, signal)).map(({ name }) => name),
-        readContent: async (prefix, signal) =>
-          (await zonesCalled(prefix, this.#api, signal, 'uuid,name,description')).map(({ name, description }) => ({
-            name,
-            content: description ?? '',
-          })),
+        readContent: (prefix, signal) => this.records(prefix, signal),
       },
     ]
+  }
+
+  async records(prefix: string, signal: AbortSignal): Promise<{ name: string; content: string }[]> {
+    const found = await zonesCalled(prefix, this.#api, signal, 'uuid,name,description')
+    return found.map(({ name, description }) => ({ name, content: description ?? '' }))
   }
 
   async remove(

@@ -88,9 +88,7 @@ test('the guarantee needs a pair that prints its upstreams', () => {
   expect(() => targetWith(commands, node('c'))).toThrow(
     'guarantees: `two-way-replication` needs exactly two nodes with data',
   )
-  expect(targetWith(commands, node('c', 'role: witness')).promises).toEqual([
-    'two-way-replication',
-  ])
+  expect(targetWith(commands, node('c', 'role: witness')).promises).toEqual(['two-way-replication'])
 })
 
 test('commands are told of the guarantee', () => {
