@@ -47,22 +47,25 @@ function hostsOf(names: string[]): Record<string, number> {
   return Object.fromEntries(names.map((name, index) => [name, firstHost + index]))
 }
 
+/** The capacities are those of this version. From X14.2 on, Cisco's guides have others. */
+const sized = { version: 'X14.0.1' } as const
+
 /** Peers beyond the fourth add no capacity. Six peers test that, and the loss of several at once. */
 export const variants = {
   'two-peers': expresswayC(2),
   'one-peer': expresswayC(1),
   'three-peers': expresswayC(3),
-  'four-peers': { ...expresswayC(4), endpointsBy: 'udp' },
-  'six-peers': expresswayC(6),
+  'four-peers': { ...expresswayC(4), ...sized, endpointsBy: 'udp' },
+  'six-peers': { ...expresswayC(6), ...sized },
   'expressway-e': expresswayE(2),
-  'small-peers': { ...expresswayC(2), platform: 'Small' },
+  'small-peers': { ...expresswayC(2), ...sized, platform: 'Small' },
   /** the real product's replication interval */
   'two-minutes': { ...expresswayC(2), cycleS: 120 },
   /** on this version, a factory reset keeps the certificates */
   'before-x12-6': { ...expresswayC(2), version: 'X12.5.9' },
   'by-address': { ...expresswayC(3), knownBy: 'address' },
   fresh: { ...expresswayC(2), unfit: { expc01: 'never upgraded', expc02: 'never upgraded' } },
-  'new-machines': { ...expresswayC(6), clustered: [] },
+  'new-machines': { ...expresswayC(6), ...sized, clustered: [] },
   mismatched: {
     ...expresswayC(6),
     clustered: ['expc01'],

@@ -1,5 +1,6 @@
 // The entry point `haywire/expressway`: what scenarios for Cisco Expressway are written with.
 export { milliseconds, sayMs } from '../time/duration.ts'
+export { Unreadable } from '../unreadable.ts'
 export { hasRoot } from '../faults/network/partition/ports.ts'
 export type { ExpectOptions } from '../systems/shared/expectations.ts'
 export { backUp, expectStars, rejoin, restore } from '../systems/expressway/expectations/backup.ts'

@@ -12,7 +12,9 @@ rows:
     statement: 'There is no field for a seventh peer, and the peer list may have no gaps'
     source: 'Specifications, derived'
   EXP-03:
-    statement: 'A cluster has up to four times the capacity of one peer; the fifth and sixth peers add only resilience'
+    statement: >-
+      A cluster has up to four times the capacity of one peer, or five times since X14.2; further peers add only
+      resilience
     source: 'Capacity'
   EXP-04:
     statement: 'A cluster of small VMs has no more capacity than one of them'

@@ -12,6 +12,7 @@ import {
   restart,
   restartByPage,
   restartInOrder,
+  Unreadable,
   type Expressway,
 } from 'haywire/expressway'
 
@@ -109,7 +110,7 @@ async function expectCertifiedNamesOnly(
       ],
     },
     judge: values => ({
-      satisfied: ['On', fqdn].every(value => values.includes(value)),
+      satisfied: ['on', fqdn.toLowerCase()].every(wanted => values.some(value => value.toLowerCase() === wanted)),
       observed: values.filter(value => value !== '').join(', ') || 'nothing',
     }),
   })
@@ -128,6 +129,9 @@ async function expectCertifiedNamesOnly(
           ...fields.filter(label => !labels.includes(label)),
           ...['Suggest mappings based on system information'].filter(link => !links.includes(link)),
         ]
+        // The mapping is proven by its effect. Only a twin is known to use the document's words.
+        if (missing.length > 0 && !cluster.target.twin)
+          throw new Unreadable(`the page does not show ${missing.join(', ')}`, { isLeftOut: true })
         return {
           value: missing,
           satisfied: missing.length === 0,

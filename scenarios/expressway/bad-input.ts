@@ -7,6 +7,7 @@ import {
   sayMs,
   sipReregistration,
   systemUnit,
+  Unreadable,
   type Expressway,
 } from 'haywire/expressway'
 
@@ -69,7 +70,7 @@ export default scenario(
 
     t.stage('observe')
     for (const node of cluster.nodes) await expectDocumentedPorts(expressway, node)
-    const started = new Map<ClusterNode, number>()
+    const started = new Map<ClusterNode, number | undefined>()
     for (const node of cluster.nodes) started.set(node, await startOf(expressway, node))
     const logged = new Map<ClusterNode, Record<string, number>>()
     for (const node of cluster.target.twin ? [primary, peer] : [])
@@ -82,7 +83,8 @@ export default scenario(
     await story.pause(message('step.what-came-has-time-to-do', 'wait for any effect of the garbage'), '10s')
     // Only on a twin: what a real peer logs for garbage is not documented.
     for (const [node, lines] of logged) await expectGarbageLogged(expressway, node, lines)
-    for (const [node, before] of started) await expectNotRestarted(expressway, node, before)
+    for (const [node, before] of started)
+      if (before !== undefined || story.dryRun) await expectNotRestarted(expressway, node, before ?? 0)
     await expectGreen(expressway, cluster.nodes)
     await expressway.expectAlarms(cluster.nodes, [])
   },
@@ -207,25 +209,23 @@ async function expectNotRestarted(expressway: Expressway, node: ClusterNode, bef
   })
 }
 
-/** When the peer started, in ms on the test host's clock. */
-async function startOf(expressway: Expressway, node: ClusterNode): Promise<number> {
-  const started = await expressway.story.expect(
-    message('step.says-how-long-it-has-been', '{node} reports its uptime', { node }),
-    {
-      check: 'console-as-documented',
-      expected: 'a number of seconds',
-      look: async signal => {
-        const uptime = await uptimeMs(expressway, node, signal)
-        const value = performance.now() - uptime
-        return { value, satisfied: Number.isFinite(value), observed: `${value}` }
-      },
+/** When the peer started, in ms on the test host's clock. Undefined if its uptime is unreadable. */
+function startOf(expressway: Expressway, node: ClusterNode): Promise<number | undefined> {
+  return expressway.story.expect(message('step.says-how-long-it-has-been', '{node} reports its uptime', { node }), {
+    check: 'console-as-documented',
+    expected: 'a number of seconds',
+    look: async signal => {
+      const uptime = await uptimeMs(expressway, node, signal)
+      const value = performance.now() - uptime
+      return { value, satisfied: Number.isFinite(value), observed: `${value}` }
     },
-  )
-  return started ?? 0
+  })
 }
 
 async function uptimeMs(expressway: Expressway, node: ClusterNode, signal: AbortSignal): Promise<number> {
-  return 1000 * Number(await systemUnit(expressway, node, 'Uptime', signal))
+  const seconds = Number(await systemUnit(expressway, node, 'Uptime', signal))
+  if (Number.isNaN(seconds)) throw new Unreadable(`\`xStatus SystemUnit\` on ${node} shows no Uptime in seconds`)
+  return 1000 * seconds
 }
 
 /** Sends random bytes in several lengths. The peer may close the connection before it has read them all. */

@@ -33,6 +33,7 @@ export default scenario(
       [/Event="External Server Communications Failure" Reason="gatekeeper timed out" Service="NeighbourGatekeeper"/],
       {
         what: message('step.that-other-gatekeeper-timed-out', 'that the other peer’s gatekeeper timed out'),
+        mayBeReworded: true,
         rows: ['EXP-57'],
         within: timeouts.silence,
       },

@@ -1,12 +1,12 @@
-// Each peer reports the cluster's capacity, which is four times that of one peer with either four or six peers. Calls
-// fill the first four peers, and the others accept none.
+// Each peer reports the cluster's capacity, which with six peers is four times that of one, or five times since X14.2.
+// Calls fill that many peers, and the others accept none.
 import { scenario } from 'haywire'
 import { expectCapacity, expectToCarry } from 'haywire/expressway'
 
 export default scenario(
   {
     system: 'expressway',
-    title: 'Cluster of six: four times the capacity of one peer, as the fifth and sixth add none',
+    title: 'Cluster of six: four times the capacity of one peer, or five times since X14.2',
     needs: ['sixth-peer', 'capacity'],
     uses: ['sip'],
     disruption: 'procedure',

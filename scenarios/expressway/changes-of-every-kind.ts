@@ -11,6 +11,7 @@ import {
   expectSetting,
   registerAndVanish,
   setting,
+  Unreadable,
   type Expressway,
 } from 'haywire/expressway'
 
@@ -80,7 +81,7 @@ function expectOtherNames(expressway: Expressway, others: ClusterNode[], name: s
         'settings',
         async (node, signal) => {
           const [own] = await expressway.console.settings(node, ownName, signal)
-          if (!own) throw new Error(`${node} does not show its ${ownName}`)
+          if (!own) throw new Unreadable(`${node} does not show its ${ownName}`)
           return own.value
         },
       ],

@@ -57,7 +57,15 @@ export default scenario(
         look: async signal => {
           const names = ['xConfiguration Alternates', 'XCONFIGURATION ALTERNATES', 'xconfiguration alternates']
           const answers = await Promise.all(names.map(name => console.enter(primary, name, signal)))
-          const satisfied = new Set(answers.map(answer => answer.trim())).size === 1 && answers[0] !== ''
+          // A banner or a time may differ between two answers.
+          const settings = answers.map(
+            answer =>
+              answer
+                .match(/^\s*\*c .*/gim)
+                ?.join('\n')
+                .trim() ?? answer.trim(),
+          )
+          const satisfied = new Set(settings).size === 1 && settings[0] !== ''
           return { value: answers, satisfied, observed: satisfied ? 'the same output' : answers.join('\n') }
         },
       },

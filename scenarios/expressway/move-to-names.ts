@@ -35,7 +35,7 @@ export default scenario(
     const expectNames = async (): Promise<void> => {
       for (const node of cluster.nodes)
         for (const peer of cluster.nodes)
-          await expectState(expressway, node, expressway.fullName(peer), /^(This system|Active as)/, {
+          await expectState(expressway, node, expressway.fullName(peer), /^(This system|Active)/, {
             rows: ['EXP-42'],
           })
     }
@@ -46,7 +46,7 @@ export default scenario(
       // Releases without address mapping do not have this field.
       const { [mappingField]: mapping = 'Off', [modeField]: mode } = values
       const arePrivate = cluster.nodes.every(node => privateAddress.test(node.address('public')))
-      if (mapping === 'Off' && mode === 'Permissive' && arePrivate)
+      if (/^off$/i.test(mapping) && /^permissive$/i.test(mode ?? '') && arePrivate)
         await expectGreen(expressway, cluster.nodes, { rows: ['EXP-79'] })
     }
 

@@ -57,6 +57,7 @@ export default scenario(
         ],
         {
           what: message('step.new-mode-and-alarm', 'the new mode and the alarm'),
+          mayBeReworded: true,
           rows: ['EXP-35', 'EXP-67'],
           within: timeouts.alarms,
         },
@@ -65,7 +66,7 @@ export default scenario(
       expressway,
       saving,
       [/configuration\/cluster\/tls_verify - changed from: 'Permissive' to: 'Enforcing'" Src-ip="[^"]+".* User="/],
-      { what: message('step.who-changed-mode', 'who changed the mode'), rows: ['EXP-35'] },
+      { what: message('step.who-changed-mode', 'who changed the mode'), mayBeReworded: true, rows: ['EXP-35'] },
     )
     await restartInOrder(expressway, primary, { rows: ['EXP-37'] })
     await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-37'] })

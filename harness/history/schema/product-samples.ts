@@ -2,6 +2,11 @@
 import { z } from 'zod'
 import { from, timedSample } from './sample.ts'
 
+const unread = z
+  .array(z.enum(['alarms', 'peers']))
+  .optional()
+  .describe('The parts that are empty only because they were unreadable or not checked.')
+
 const hosts = z.array(z.object({ node: z.string(), state: z.string(), status: z.string() }))
 
 const consoleStatus = z
@@ -39,6 +44,7 @@ const consoleStatus = z
         .object({
           alarms: z.array(z.string()),
           peers: z.record(z.string(), z.boolean()).describe('By address, whether that peer is reachable.'),
+          unread,
           has: z
             .record(z.string(), z.int())
             .optional()
@@ -118,6 +124,7 @@ const page = z
       .object({
         alarms: z.array(z.string()),
         peers: z.record(z.string(), z.boolean()).describe('By address, whether that peer is reachable.'),
+        unread,
         database: z.boolean().optional().describe("Whether it reports the cluster's database as active."),
         cluster: z.string().optional().describe("Digest of the cluster's configuration in its XML."),
       })

@@ -5,12 +5,16 @@ import type { PollResult } from '../../time/eventually.ts'
 import type { ExpresswayConsole } from './access/console.ts'
 import type { PeerPages } from './access/pages.ts'
 import { troubleIn } from './peers.ts'
-import { sampleConsole, type ConsoleSample } from './probes/console.ts'
-import { samplePage } from './probes/page.ts'
+import { recorded, sampleConsole, type ConsoleSample } from './probes/console.ts'
+import { samplePage, type PageSample } from './probes/page.ts'
 import { primaryOf } from './access/settings.ts'
 import type { ExpresswayTarget } from './target.ts'
+import { attemptToRead, ifChecked, Unreadable, unreadableIn } from '../../unreadable.ts'
 
-/** Checks the cluster's health once. The value is the name of the configuration primary. */
+/**
+ * Checks the cluster's health once. The value is the name of the configuration primary. Rejects with `Unreadable` if
+ * nothing is wrong but something cannot be read.
+ */
 export async function health(
   { nodes, target }: Pick<Cluster<ExpresswayTarget>, 'nodes' | 'target'>,
   console: ExpresswayConsole,
@@ -20,27 +24,33 @@ export async function health(
   // Standalone machines have no peers, and a clustered peer need not list itself.
   const expected = target.alone ? 0 : nodes.length - 1
   const complaint = (who: string, node: string, sample: ConsoleSample): string | undefined => {
-    const trouble = troubleIn(sample)
+    const { unread, ...seen } = recorded(sample)
+    const trouble = troubleIn(seen)
     if (trouble !== undefined) return `${who}: ${trouble}`
-    const known = Object.keys(sample.peers).filter(peer => peer !== node).length
-    return known < expected ? `${who} knows ${known} other peers; the target has ${expected}` : undefined
+    const known = Object.keys(seen.peers).filter(peer => peer !== node).length
+    if (known >= expected || unread?.includes('peers')) return undefined
+    return `${who} knows ${known} other peers; the target has ${expected}`
   }
   const consoles = await Promise.all(
-    nodes.map(async ({ name }) =>
-      complaint(`the console of ${name}`, name, await sampleConsole(console, name, target, signal)),
-    ),
+    nodes.map(async ({ name }) => ({ name, sample: await sampleConsole(console, name, target, signal) })),
   )
-  const complaintOfPage = async (node: string): Promise<string | undefined> => {
-    const { database, ...sample } = await samplePage(pagesOf(node), node, target, signal)
-    const own = complaint(`the page of ${node}`, node, sample)
-    return own ?? (database ? undefined : `the page of ${node} does not show the cluster database as active`)
-  }
-  // One page shows all peers. Each page costs a second of CPU, and the probes read all of them anyway.
-  const [first] = nodes
-  const problem =
-    consoles.find(why => why !== undefined) ??
-    (first && pagesAreRead(target) ? await complaintOfPage(first.name) : undefined)
+  const [problem] = consoles.flatMap(({ name, sample }) => complaint(`the console of ${name}`, name, sample) ?? [])
   if (problem !== undefined) return { value: undefined, satisfied: false, observed: problem }
+  requireReadable(consoles)
+  // What the target file leaves out on the consoles, every peer's page must show instead.
+  const leftOut = consoles.flatMap(({ sample }) => recorded(sample).unread ?? [])
+  // Otherwise one page is enough. Each costs a second of CPU, and the probes read all of them anyway.
+  const visited = leftOut.length > 0 ? nodes : nodes.slice(0, pagesAreRead(target) ? 1 : 0)
+  for (const { name } of visited) {
+    const sample = await samplePage(pagesOf(name), name, target, signal)
+    const who = `the page of ${name}`
+    const observed = complaint(who, name, sample) ?? databaseComplaint(who, sample)
+    if (observed !== undefined) return { value: undefined, satisfied: false, observed }
+    requireReadable(sample)
+    const unseen = leftOut.find(part => ifChecked(() => sample[part]) === undefined)
+    if (unseen)
+      throw new Unreadable(`the health check needs the ${unseen}, but \`notChecked\` lists both console and web UI`)
+  }
   if (target.alone) return { value: undefined, satisfied: true, observed: 'no machine has an alarm' }
   const primary = await primaryOf(console, target, signal)
   return {
@@ -48,6 +58,15 @@ export async function health(
     satisfied: true,
     observed: `all peers are connected and have no alarms, ${primary} is primary`,
   }
+}
+
+function databaseComplaint(who: string, sample: PageSample): string | undefined {
+  return attemptToRead(() => sample.database) ? undefined : `${who} does not show the cluster database as active`
+}
+
+function requireReadable(samples: object): void {
+  const unreadable = unreadableIn(samples).find(({ isLeftOut }) => !isLeftOut)
+  if (unreadable) throw unreadable
 }
 
 /** For a real cluster, this is known only after its consoles have reported it healthy. */

@@ -3,6 +3,7 @@ import { normalized } from '../../text/ip-address.ts'
 import type { XStatus } from './parse/xstatus.ts'
 import { certifiedName, type ExpresswayTarget } from './target.ts'
 import { wordingFor, type ExpresswayWording } from './labels.ts'
+import { valuesCalled } from './parse/wording.ts'
 
 /** The database does not replicate with a peer. */
 const databaseFailure = '20006'
@@ -39,44 +40,30 @@ export function troubleIn({ alarms, peers }: { alarms: string[]; peers: Record<s
   return own.length > 0 ? `alarms ${own.join(', ')}` : undefined
 }
 
-/**
- * The alarm ids in `xStatus Alarm`, whether they appear as values or in block names. Throws if it lists alarms without
- * an id.
- */
-export function alarmsIn(status: XStatus): string[] {
-  const leaves = leavesOf(status)
-  const ids = [
-    ...leaves.flatMap(([name, value]) => (/^(alarm ?)?id$/i.test(name) ? [value] : [])),
-    ...namesOf(status).flatMap(name => /^(?:alarm )?(\d{5})$/i.exec(name)?.[1] ?? []),
-  ]
-  if (ids.length === 0 && leaves.length > 0)
-    throw new Error(`expected an ID for each alarm; got only ${leaves.map(([name]) => name).join(', ')}`)
-  return [...new Set(ids)].sort()
-}
-
-function leavesOf(status: XStatus): [string, string][] {
-  return Object.entries(status).flatMap(([name, value]): [string, string][] =>
-    typeof value === 'string' ? (value === '' ? [] : [[name, value]]) : leavesOf(value),
-  )
-}
-
-function namesOf(status: XStatus): string[] {
-  return Object.entries(status).flatMap(([name, value]) => (typeof value === 'string' ? [] : [name, ...namesOf(value)]))
-}
-
 /** By address, the state of each peer in `xStatus Alternates` or `xStatus Cluster`. */
 export function peersIn(status: XStatus, words: ExpresswayWording = wordingFor({})): Record<string, string> {
   return Object.fromEntries(
-    Object.values(status).flatMap((value): [string, string][] => {
-      if (typeof value === 'string') return []
-      const firstOf = (keys: readonly string[]): string | undefined =>
-        keys.map(key => value[key]).find((one): one is string => typeof one === 'string' && one !== '')
-      const [address, state] = [firstOf(words.peerOf), firstOf(words.peerState)]
-      return address !== undefined && state !== undefined
-        ? [[address.replace(/^([^:]+):\d+$|^\[(.+)\](?::\d+)?$/, '$1$2'), state]]
-        : Object.entries(peersIn(value, words))
-    }),
+    peerBlocksIn(status, words).flatMap(({ address, block }) =>
+      valuesCalled(block, words.peerState)
+        .slice(0, 1)
+        .map(state => [address, state]),
+    ),
   )
+}
+
+/** The blocks that have a peer's address. If one has no state, those inside it count instead. */
+export function peerBlocksIn(status: XStatus, words: ExpresswayWording): { address: string; block: XStatus }[] {
+  return Object.values(status).flatMap(block => {
+    if (typeof block === 'string') return []
+    const [address] = valuesCalled(block, words.peerOf)
+    const hasState = valuesCalled(block, words.peerState).length > 0
+    const inside = address !== undefined && hasState ? [] : peerBlocksIn(block, words)
+    return address === undefined || inside.length > 0 ? inside : [{ address: withoutPort(address), block }]
+  })
+}
+
+export function withoutPort(address: string): string {
+  return address.replace(/^([^:]+):\d+$|^\[(.+)\](?::\d+)?$/, '$1$2')
 }
 
 /** The node that has this name, FQDN or address. */
@@ -110,7 +97,7 @@ export function inTouchBy(
 
 /** The address in a state such as `Active as expc01 (Resolved 'expc01.example.com' as '10.15.13.15')`. */
 export function resolvedIn(state: string): string | undefined {
-  return /\bas '([^']+)'\)/.exec(state)?.[1]
+  return /\bas\s+['"‘“]?([\w.:]+)['"’”]?\s*\)/i.exec(state)?.[1]
 }
 
 /** Whether a state from the Clustering page or the console means connected. */

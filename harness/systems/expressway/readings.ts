@@ -1,7 +1,7 @@
 // The table of all that Haywire reads from an Expressway cluster: each peer's console, web UI, XML and REST API.
 import type { KeptBrowser } from '../../access/browser/browser.ts'
 import type { MayDiffer } from '../../history/history.ts'
-import type { Reader, Reading } from '../contract/reading.ts'
+import type { Reader, Reading, ReadingResult } from '../contract/reading.ts'
 import { dateHeader, readDateHeader } from '../shared/service-clock.ts'
 import { peerEndpointsOf } from './peer-endpoints.ts'
 import { ExpresswayConsole } from './access/console.ts'
@@ -16,6 +16,8 @@ import { pageReadings } from './readings/pages.ts'
 import { apiReadings } from './readings/api.ts'
 import { oneFact } from './readings/results.ts'
 import { taped } from '../../tape.ts'
+import { AccessError } from '../../access.ts'
+import { Unreadable } from '../../unreadable.ts'
 
 /** Keyed by the names that scenarios and checks use in `needs`. */
 const kinds = {
@@ -54,6 +56,10 @@ const kinds = {
         const endpoint = singlePeerEndpoint(own, sip)
         try {
           return { told: `registered with ${await endpoint.register(signal)}` }
+        } catch (cause) {
+          if (cause instanceof AccessError) throw cause
+          const hint = 'Since X14.2, SIP is off on a new system: see Configuration > Protocols > SIP.'
+          throw new Error(`${(cause as Error).message}. ${hint}`, { cause })
         } finally {
           await endpoint.leave()
         }
@@ -82,11 +88,17 @@ export function readings(target: ExpresswayTarget): Reading<ExpresswayTarget>[] 
               ...parts,
               node,
               console: new ExpresswayConsole(parts.access),
-              pages: pagesFor(parts.browser, node, parts.target),
-            }),
+              pages: pagesFor(parts, node),
+            }).catch(unreadableFact),
         }))
       : [],
   )
+}
+
+/** The reading has answered, and only its fact is unreadable or not checked. */
+function unreadableFact(error: unknown): ReadingResult {
+  if (!(error instanceof Unreadable) || error.fact === undefined) throw error
+  return { told: '', unreadable: [error] }
 }
 
 /** Facts that may differ between the start and the end of a scenario. */
@@ -100,12 +112,12 @@ const timeoutFactor = 5
 /** One login for all pages of a peer. */
 const opened = new WeakMap<KeptBrowser, Map<string, PeerPages>>()
 
-function pagesFor(browser: KeptBrowser, node: string, target: ExpresswayTarget): PeerPages {
+function pagesFor({ browser, target, access }: Reader<ExpresswayTarget>, node: string): PeerPages {
   const all = opened.get(browser) ?? new Map<string, PeerPages>()
   opened.set(browser, all)
   // A reader is tied to its labels, so different labels need a new one.
   const key = `${node} ${JSON.stringify(target.words ?? {})}`
-  const pages = all.get(key) ?? new PeerPages(target, node, browser, timeoutFactor)
+  const pages = all.get(key) ?? new PeerPages(target, node, browser, timeoutFactor, { access })
   all.set(key, pages)
   return pages
 }

@@ -33,6 +33,7 @@ import { expresswayTargetSchema } from './target-schema.ts'
 import type { ExpresswayTarget } from './target.ts'
 import { presentation } from './presentation.ts'
 import { wordingFor, words } from './labels.ts'
+import { facts } from './facts/index.ts'
 
 /** Each assertion has its own timeout, so pages may take longer to load on a busy host. */
 const timeoutFactor = 3
@@ -66,6 +67,8 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
     return { ...target.web, url: `https://NODE:${target.web.port}`, labels: { username, password, send } }
   },
   readings,
+  facts,
+  modelled: 'Expressway X12.6 and X14',
   mayDiffer,
   // No document says where a peer stores its settings, so they are read from the console.
   configuration,
@@ -86,7 +89,8 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   async open({ cluster, story, browser, unique, willMake, destroyed }) {
     const opened = new Map<string, PeerPages>()
     const pagesOf = (node: string): PeerPages => {
-      const pages = opened.get(node) ?? new PeerPages(cluster.target, node, browser, timeoutFactor)
+      const pages =
+        opened.get(node) ?? new PeerPages(cluster.target, node, browser, timeoutFactor, { access: cluster.access })
       opened.set(node, pages)
       return pages
     }
@@ -115,6 +119,7 @@ class RehearsedExpressway extends Expressway {
         enter: async () => '',
         settings: async () => [],
         status: async () => ({}),
+        facts: async () => ({}),
       } as unknown as ExpresswayConsole,
       pagesOf: () =>
         ({

@@ -74,7 +74,11 @@ const readers: [name: string, healthy: string, read: (access: never) => Promise<
   ['ZStack: status', zshaStatus, access => askConsole(access, node, signal)],
   ['ZStack: configuration', zshaStatus, configurationOf('zstack')],
   ['Expressway: alarms', '*s Alarm: /\n*s/end\nOK\n', access => new ExpresswayConsole(access).alarms(node)],
-  ['Expressway: peers', '*s Alternates: /\n*s/end\nOK\n', access => new ExpresswayConsole(access).peers(node)],
+  [
+    'Expressway: peers',
+    '*s Alternates: /\n  Peer 1:\n    Status: "Active"\n    Address: "b"\n*s/end\nOK\n',
+    access => new ExpresswayConsole(access).peers(node),
+  ],
   ['Expressway: deny list', setting, access => deniedOn(new ExpresswayConsole(access), node)],
   ['Expressway: configuration', setting, configurationOf('expressway')],
   [
@@ -95,15 +99,12 @@ describe.for(readers)('%s', ([, healthy, read]) => {
   })
 })
 
-test.for([
-  '\nOK\n',
-  'ERROR\n',
-  'ERROR: No such element\n',
-  'No match on address expression "Alarm"\n\nERROR\n',
-  'No active alarms\nOK\n',
-])('Expressway: %j means no alarms', async stdout => {
-  expect(await new ExpresswayConsole(answering({ stdout })).alarms(node)).toEqual([])
-})
+test.for(['\nOK\n', 'ERROR\n', 'ERROR: No such element\n', 'No match on address expression "Alarm"\n\nERROR\n'])(
+  'Expressway: %j does not mean no alarms',
+  async stdout => {
+    await expect(new ExpresswayConsole(answering({ stdout })).alarms(node)).rejects.toThrow('neither lists alarms')
+  },
+)
 
 test.for([
   [new AccessError('unreachable', 'no route'), true],

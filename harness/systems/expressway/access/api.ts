@@ -10,11 +10,25 @@ import { limited } from '../../../time/deadline.ts'
 import { certifiedName, webAddress, type ExpresswayTarget } from '../target.ts'
 import { productTrial } from '../../../access/password-trial.ts'
 import { exchangeAt, type HttpPlace, type HttpRequest, type HttpResponse } from '../../../access/http/exchange.ts'
-import { requireValues, errorInXml } from '../parse/xml.ts'
+import { requireValues, errorInXml, hasAlarmList } from '../parse/xml.ts'
 import { bracketed } from '../../../text/ip-address.ts'
+import { readFacts, textOrigin } from '../../shared/facts/read-facts.ts'
+import { xmlAlarms } from '../facts/alarms.ts'
+import { xmlPrimary } from '../facts/cluster-settings.ts'
+import type { Sources } from './sources.ts'
+import { Unreadable } from '../../../unreadable.ts'
 
 /** A response takes about 10 ms, and up to a second just after another peer has failed. In ms. */
 const answerLimitMs = 5000
+
+const apiIsOff =
+  'Since X15.2, API access is off by default for the default administrator: ' +
+  'allow it under Users > Administrator accounts.'
+
+/** The account may not use the API, which says nothing about the peer. */
+export class ApiRefused extends Error {
+  override name = 'ApiRefused'
+}
 
 /** The XML at a status or configuration path such as `/Status/Alarm`. Rejects if the peer does not return it. */
 export function xmlAt(
@@ -23,7 +37,28 @@ export function xmlAt(
   target: ExpresswayTarget,
   signal: AbortSignal,
 ): Promise<string> {
-  return xmlOf(`/getxml?location=${encodeURIComponent(location)}`, node, target, signal)
+  return xmlOf(pathOf(location), node, target, signal)
+}
+
+/** The ids of a peer's own alarms. A published status document of X8.11 has `Warnings`, and no `Alarm`. */
+export async function alarmsByXml(node: NodeLike, access: Sources, signal: AbortSignal): Promise<string[]> {
+  const at = (location: string): Promise<string> =>
+    getAsAdministrator(pathOf(location), node, access.target as ExpresswayTarget, signal)
+  const ask = async (): Promise<string> => {
+    const xml = await at('/Status/Alarm')
+    return hasAlarmList(xml) ? xml : at('/Status/Warnings')
+  }
+  return (await readFacts({ ids: xmlAlarms }, textOrigin({ access, node: nameOf(node), signal }, ask))).ids
+}
+
+/** The number of the configuration primary. */
+export async function primaryByXml(node: NodeLike, access: Sources, signal: AbortSignal): Promise<number> {
+  const ask = (): Promise<string> => xmlAt('/Configuration/Alternates', node, access.target as ExpresswayTarget, signal)
+  return (await readFacts({ xmlPrimary }, textOrigin({ access, node: nameOf(node), signal }, ask))).xmlPrimary
+}
+
+function pathOf(location: string): string {
+  return `/getxml?location=${encodeURIComponent(location)}`
 }
 
 /** A short digest of a peer's cluster configuration, which management suites compare between peers. */
@@ -38,8 +73,10 @@ export async function peersByRest(node: NodeLike, target: ExpresswayTarget, sign
   const peers = JSON.parse(
     await getAsAdministrator('/api/v1/provisioning/common/cluster/peers', node, target, signal),
   ) as unknown
-  if (!Array.isArray(peers)) throw new Error(`expected a list of peers; got ${JSON.stringify(peers).slice(0, 200)}`)
+  if (!Array.isArray(peers))
+    throw new Unreadable(`expected a list of peers; got ${JSON.stringify(peers).slice(0, 200)}`)
   const addresses = peers.map(peer => (peer as Record<string, unknown>).PeerAddress)
+  if (addresses.includes(undefined)) throw new Unreadable('the REST API lists a peer without PeerAddress')
   return addresses.filter(address => typeof address === 'string' && address !== '') as string[]
 }
 
@@ -71,7 +108,7 @@ async function getAsAdministrator(
 ): Promise<string> {
   const { username, password, ca } = target.web
   using trial = await productTrial(target, { at: 'API', place: nameOf(node), username, password }, signal)
-  if (trial.refusal !== undefined) throw new Error(trial.refusal)
+  if (trial.refusal !== undefined) throw new ApiRefused(trial.refusal)
   const { status, body: text } = await ask(path, node, target, signal, {
     headers: { authorization: `Basic ${Buffer.from(`${username}:${readSecret(password)}`).toString('base64')}` },
     secureContext: tlsContext({ ca: ca && readSecret(ca) }),
@@ -83,8 +120,11 @@ async function getAsAdministrator(
     return text
   }
   const failure = `${nameOf(node)} answered ${status} to ${path}: ${text.slice(0, 200)}`
-  if (status === 401) trial.rejected(failure)
-  throw new Error(failure)
+  if (status !== 401 && status !== 403) throw new Error(failure)
+  // `/api/management` has a switch of its own.
+  const why = status === 403 && path.startsWith('/api/management/') ? failure : `${failure.trim()} ${apiIsOff}`
+  if (status === 401) trial.rejected(why)
+  throw new ApiRefused(why)
 }
 
 /**

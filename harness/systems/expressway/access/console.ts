@@ -3,11 +3,23 @@ import { AccessError, type Access } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import { parseXConfiguration, type Setting } from '../parse/xconfiguration.ts'
-import { parseXStatus, type XStatus } from '../parse/xstatus.ts'
-import { alarmsIn, peersIn } from '../peers.ts'
-import { wordingFor } from '../labels.ts'
+import type { XStatus } from '../parse/xstatus.ts'
+import { peersIn } from '../peers.ts'
+import { wordingFor, type ExpresswayWording } from '../labels.ts'
 import { answered, Unanswered } from '../../../access/unanswered.ts'
 import { hasWords } from '../../../text/words.ts'
+import { attemptToRead, Unreadable } from '../../../unreadable.ts'
+import type { Fact } from '../../contract/fact.ts'
+import { readFacts, textOrigin, type Origin, type Values } from '../../shared/facts/read-facts.ts'
+import { quoted } from '../../transcripts/transcript.ts'
+import { consoleAlarms } from '../facts/alarms.ts'
+import { clusterSettings } from '../facts/cluster-settings.ts'
+import { byAddress, consolePeers, type ConsoleAnswer } from '../facts/peer-states.ts'
+import { hasBlocks, statusIn } from '../parse/answer.ts'
+import { isBlank } from '../parse/wording.ts'
+import { saysNoAlarms } from './page-contents.ts'
+import { sourcesOf, type Sources } from './sources.ts'
+import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 
 /** A console answers within a second, but a full configuration can be several megabytes. In ms. */
 const answerLimitMs = 20_000
@@ -46,37 +58,91 @@ function isDisconnected(error: unknown): error is AccessError {
 }
 
 export class ExpresswayConsole {
-  readonly #access: Pick<Access, 'console'> & Partial<Pick<Access, 'target'>>
+  readonly #access: Pick<Access, 'console'> & Partial<Sources>
   readonly #limitMs: number
 
-  constructor(access: Pick<Access, 'console'> & Partial<Pick<Access, 'target'>>, limitMs = answerLimitMs) {
+  constructor(access: Pick<Access, 'console'> & Partial<Sources>, limitMs = answerLimitMs) {
     this.#access = access
     this.#limitMs = limitMs
   }
 
+  /** @internal the target's labels */
+  get words(): ExpresswayWording {
+    return wordingFor(this.#access.target ?? {})
+  }
+
   /** `xStatus ELEMENT`. */
   async status(node: NodeLike, element: string, signal?: AbortSignal): Promise<XStatus> {
-    return parseXStatus(await this.enter(node, `xStatus ${element}`, signal))
+    return statusIn(await this.enter(node, `xStatus ${element}`, signal))
   }
 
-  /** The ids of the peer's own alarms. */
+  /** @internal Reads facts from the answer to a command, or as the target file says. */
+  facts<Facts extends Record<string, Fact>>(
+    node: NodeLike,
+    command: string,
+    facts: Facts,
+    signal?: AbortSignal,
+  ): Promise<Values<Facts>> {
+    return readFacts(
+      facts,
+      textOrigin(this.#at(node, signal), () => this.enter(node, command, signal)),
+    )
+  }
+
+  /** The ids of the peer's own alarms. Rejects with `Unreadable` unless it lists them, or shows that there are none. */
   async alarms(node: NodeLike, signal?: AbortSignal): Promise<string[]> {
-    return alarmsIn(await this.statusOrNone(node, 'Alarm', signal))
+    const ask = async (): Promise<string> => {
+      const answer = await this.#answerTo(node, 'Alarm', signal)
+      if (hasBlocks(answer) || !isEmpty(answer) || answer.split('\n').some(saysNoAlarms)) return answer
+      const older = await this.#answerTo(node, 'Warnings', signal)
+      return hasBlocks(older) ? older : answer
+    }
+    return (await readFacts({ ids: consoleAlarms }, textOrigin(this.#at(node, signal), ask))).ids
   }
 
-  /** The state of each peer by address, according to the gatekeepers or, if none is listed, the cluster database. */
+  /**
+   * The state of each peer by address, according to the gatekeepers or, if none is listed, the cluster database.
+   * Rejects with `Unreadable` if it finds no peer although the configuration names some.
+   */
   async peers(node: NodeLike, signal?: AbortSignal): Promise<Record<string, string>> {
-    const words = wordingFor(this.#access.target ?? {})
-    const gatekeepers = peersIn(await this.statusOrNone(node, 'Alternates', signal), words)
-    return Object.keys(gatekeepers).length > 0
-      ? gatekeepers
-      : peersIn(await this.statusOrNone(node, 'Cluster', signal), words)
+    const facts = await readFacts(consolePeers(this.words), {
+      ...this.#at(node, signal),
+      ask: async () => {
+        const raw = await this.#peersAnswer(node, signal)
+        return { raw, output: { text: raw.text, lacksExitCode: true } }
+      },
+      rawOf: ({ text }): ConsoleAnswer => ({ text }),
+    })
+    return byAddress(facts.addresses, () => facts.states)
+  }
+
+  async #peersAnswer(node: NodeLike, signal: AbortSignal | undefined): Promise<ConsoleAnswer> {
+    const statusOf = (text: string): XStatus | undefined => {
+      const status = attemptToRead(() => (hasBlocks(text) || !isEmpty(text) ? statusIn(text) : {}))
+      return status instanceof Unreadable ? undefined : status
+    }
+    const hasPeers = (text: string): boolean => Object.keys(peersIn(statusOf(text) ?? {}, this.words)).length > 0
+    const gatekeepers = await this.#answerTo(node, 'Alternates', signal)
+    const status = statusOf(gatekeepers)
+    // With an entry in the target file, the answer must not depend on what the built-in rule finds.
+    const isReplaced = Object.values(consolePeers(this.words)).some(({ name }) => this.#access.target?.readings?.[name])
+    const isBare = status !== undefined && isBlank(status)
+    if (hasPeers(gatekeepers) || (isReplaced && !isBare)) return { text: gatekeepers }
+    const database = await this.#answerTo(node, 'Cluster', signal)
+    if (hasPeers(database)) return { text: database }
+    if (!isBare) return { text: gatekeepers }
+    const { peers } = await this.facts(node, 'xConfiguration Alternates', { peers: clusterSettings.peers }, signal)
+    return { text: hasBlocks(database) ? database : gatekeepers, isAlone: peers.length <= 1 }
+  }
+
+  #at(node: NodeLike, signal = new AbortController().signal): Pick<Origin<string>, 'access' | 'node' | 'signal'> {
+    return { access: sourcesOf(this.#access), node: nameOf(node), signal }
   }
 
   /** `xStatus ELEMENT`; empty if the peer has no such element. */
   async statusOrNone(node: NodeLike, element: string, signal: AbortSignal | undefined): Promise<XStatus> {
     const answer = await this.printedStatus(node, element, signal)
-    return answer === '' ? {} : parseXStatus(answer)
+    return answer === '' ? {} : statusIn(answer)
   }
 
   /** Whether the peer lists a call or a registration of exactly this alias. */
@@ -91,17 +157,22 @@ export class ExpresswayConsole {
 
   /** The text of `xStatus ELEMENT`; empty if the peer has no such element. */
   async printedStatus(node: NodeLike, element: string, signal: AbortSignal | undefined): Promise<string> {
-    const command = `xStatus ${element}`
-    const answer = await this.enter(node, command, signal).catch(async (error: unknown) => {
-      if (!(error instanceof Refused && (noElement.test(error.message) || error.message.endsWith(': ERROR'))))
-        throw error
-      // A console may reject an empty element. If it rejects this command too, it is not ready.
-      await this.enter(node, 'xStatus SystemUnit', signal)
-      return 'OK'
-    })
-    if (/^\s*\*s\s/im.test(answer)) return answer
-    requireEmpty(`${command} on ${nameOf(node)}`, answer)
+    const answer = await this.#answerTo(node, element, signal)
+    if (hasBlocks(answer)) return answer
+    requireEmpty(`xStatus ${element} on ${nameOf(node)}`, answer)
     return ''
+  }
+
+  /** The answer to `xStatus ELEMENT`, even if it is an error about that element. */
+  async #answerTo(node: NodeLike, element: string, signal: AbortSignal | undefined): Promise<string> {
+    const command = `xStatus ${element}`
+    const { answer, refusal } = await this.#run(node, command, signal)
+    if (answer.trim() === '') throw new Unanswered(`${command} on ${nameOf(node)}`, 'it printed nothing')
+    if (refusal === undefined) return answer
+    if (hasBlocks(answer)) throw refusal
+    // A console may reject an empty element. If it rejects this command too, it is not ready.
+    await this.enter(node, 'xStatus SystemUnit', signal)
+    return answer
   }
 
   /** `xConfiguration ELEMENT`; empty if nothing is set. */
@@ -115,6 +186,12 @@ export class ExpresswayConsole {
 
   /** Runs a command and returns its output. Rejects with `Refused` if the console answers with an error. */
   async enter(node: NodeLike, command: string, signal?: AbortSignal): Promise<string> {
+    const { answer, refusal } = await this.#run(node, command, signal)
+    if (refusal) throw refusal
+    return answer
+  }
+
+  async #run(node: NodeLike, command: string, signal?: AbortSignal): Promise<{ answer: string; refusal?: Refused }> {
     const { stdout } = await this.#access
       .console(nameOf(node))
       .run(command, { timeoutMs: this.#limitMs, ...(signal ? { signal } : {}) })
@@ -122,10 +199,11 @@ export class ExpresswayConsole {
     if (!/^\s*(?:\*[scr]\s|\d{4}-\d\d-\d\dT)/im.test(stdout)) answered(`${command} on ${nameOf(node)}`, stdout)
     // A failed xCommand has its own status, and still ends with OK.
     const refusal = /^ERROR\b.*$|^\*r .*\(status=\w*Error\)[^]*?\*r\/end/m.exec(stdout)?.[0]
-    if (refusal === undefined) return stdout
+    if (refusal === undefined) return { answer: stdout }
     // The reason follows the word ERROR, or precedes it.
     const reason = refusal.trim() === 'ERROR' ? stdout : refusal
-    throw new Refused(`${nameOf(node)} rejected ${command}: ${reason.trim().replaceAll(/\s+/g, ' ')}`)
+    const why = `${nameOf(node)} rejected ${command}: ${reason.trim().replaceAll(/\s+/g, ' ')}`
+    return { answer: stdout, refusal: new Refused(why) }
   }
 }
 
@@ -136,11 +214,19 @@ const noElement = new RegExp(
   'i',
 )
 
-/** Throws unless an answer without data says that there is none. */
+/** Whether an answer has no data. If it says so, it may also have a notice before and after that, without values. */
+function isEmpty(answer: string): boolean {
+  const lines = answer.split('\n').flatMap(line => (/^\s*(?:OK|ERROR)?\s*$/i.test(line) ? [] : line.trim()))
+  const others = lines.filter(line => !/^\*[sc]\/end$/i.test(line) && !noElement.test(line))
+  return others.length <= (others.length < lines.length ? 2 : 0) && !others.some(line => /^\*|"/.test(line))
+}
+
 function requireEmpty(called: string, answer: string): void {
-  const lines = answer.split('\n').flatMap(line => line.trim() || [])
-  const other = lines.find(line => !/^(?:OK|\*[sc]\/end)$/i.test(line) && !noElement.test(line))
-  if (other !== undefined || lines.length === 0) throw new Unanswered(called, other ?? 'it printed nothing')
+  if (answer.trim() === '') throw new Unanswered(called, 'it printed nothing')
+  if (!isEmpty(answer))
+    throw new Unreadable(
+      `Haywire does not understand the answer to ${called}: ${quoted(withoutSecrets(answer.trim()))}`,
+    )
 }
 
 /** Whether the command may have reached the product despite the error. */

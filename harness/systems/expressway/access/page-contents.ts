@@ -1,6 +1,10 @@
 // Reads the fields, tables and messages on a page of a peer's web UI.
 import type { Seen } from '../../../access/browser/page-query.ts'
 import { anyOf, labelled, peerLabels, wordingFor, type ExpresswayWording } from '../labels.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { alarmsIn, alarmStates } from '../parse/alarm-list.ts'
+import { wordIn } from '../parse/wording.ts'
+import { joined } from '../../../access/browser/phrases.ts'
 
 export interface Clustering {
   /** each peer's state by address: `This system`, `Active as expc01 (Resolved …)`, `Failed` */
@@ -10,6 +14,15 @@ export interface Clustering {
   /** `Active` when the whole cluster replicates */
   database: string
 }
+
+/** What System > Clustering shows beside one peer's field, in its own words. */
+export interface PeerRow {
+  address: string
+  state: string | undefined
+  certificate: string | undefined
+}
+
+export const databaseStates = ['Active', 'Inactive', 'Failed']
 
 /** The pages that list the calls and registrations of the whole cluster. */
 export const activityPages = {
@@ -38,40 +51,69 @@ export function readFields(seen: Seen, labels: string[], words: ExpresswayWordin
 
 /** Undefined for another page. */
 export function readClustering(seen: Seen, words: ExpresswayWording = wordingFor({})): Clustering | undefined {
-  const peer = (number: number): RegExp => anyOf(peerLabels(number, words))
-  const { database, ...fields } = seen.values({
-    1: peer(1),
-    2: peer(2),
-    3: peer(3),
-    4: peer(4),
-    5: peer(5),
-    6: peer(6),
-    database: anyOf(words.databaseStatus),
-  })
-  if (database === undefined || fields[1] === undefined) return undefined
-  const lines = Object.values(fields).flatMap((text = '') => {
-    const address = /[\w-]+(?:(?:\.|::?)[\w-]+)+/.exec(text)?.[0]
-    const state = /Clustering:\s*(.*)$/s.exec(text)?.[1]
-    // An icon separates the certificate status from the state.
-    const certificate = /Certificate:\s*(\w+(?:\s*\([^)]*\))?)/.exec(text)?.[1]
-    return address === undefined ? [] : [{ address, state: (state ?? 'not shown').trim(), certificate }]
-  })
+  const [rows, database] = [peerRowsOn(seen, words), databaseOn(seen, words)]
+  if (database === undefined || rows === undefined) return undefined
   return {
-    peers: Object.fromEntries(lines.map(({ address, state }) => [address, state])),
+    peers: Object.fromEntries(rows.map(({ address, state = 'not shown' }) => [address, state])),
     certificates: Object.fromEntries(
-      lines.flatMap(({ address, certificate }) => (certificate === undefined ? [] : [[address, certificate]])),
+      rows.flatMap(({ address, certificate }) => (certificate === undefined ? [] : [[address, certificate]])),
     ),
-    // The section's heading may contain the same words.
-    database: /\bActive\b/i.test(database) && !/\b(?:not|in) ?active\b/i.test(database) ? 'Active' : database.trim(),
+    database,
   }
 }
 
-/** A page without a table has no alarms. Throws if the table has no ID column. */
+/** The peers that have an address. Undefined if the page has no field for the first. */
+export function peerRowsOn(seen: Seen, words: ExpresswayWording): PeerRow[] | undefined {
+  const { database: _, ...texts } = clusteringValues(seen, words)
+  if (texts[1] === undefined) return undefined
+  return Object.entries(texts).flatMap(([number, text = '']) => {
+    const field = seen.field(anyOf(peerLabels(number, words)))?.text.trim()
+    const address = field ?? /[\w-]+(?:(?:\.|::?)[\w-]+)+/.exec(text)?.[0]
+    const state = /\bClustering(?:\s*[:=]|\s)\s*(.*)$/is.exec(text)?.[1]?.trim()
+    // An icon separates the certificate status from the state.
+    const certificate = /\bCertificate(?:\s*[:=]|\s)\s*(\w+(?:\s*\([^)]*\))?)/i.exec(text)?.[1]
+    return address ? [{ address, state, certificate }] : []
+  })
+}
+
+/** One of `databaseStates`, or else the page's own words. */
+export function databaseOn(seen: Seen, words: ExpresswayWording): string | undefined {
+  const shown = clusteringValues(seen, words).database?.trim()
+  if (!shown) return shown
+  // The section's heading may have the same words as the label, and the line may have further cells.
+  const afterLabel = (text: string): string =>
+    text.replace(new RegExp(`^(?:${anyOf(words.databaseStatus).source}|status)`, 'i'), '')
+  const line = seen.lines().find(phrases => joined(phrases.map(({ text }) => text)).endsWith(shown)) ?? []
+  const cells = line.flatMap(({ text }) => wordIn(afterLabel(text), databaseStates) ?? [])
+  return wordIn(afterLabel(shown), databaseStates) ?? (cells.length === 1 ? cells[0] : shown)
+}
+
+function clusteringValues(seen: Seen, words: ExpresswayWording) {
+  const peer = (number: number): RegExp => anyOf(peerLabels(number, words))
+  const peers = { 1: peer(1), 2: peer(2), 3: peer(3), 4: peer(4), 5: peer(5), 6: peer(6) }
+  return seen.values({ ...peers, database: anyOf(words.databaseStatus) })
+}
+
+/**
+ * Undefined unless the page has a table of alarms, or says that there are none. Throws `Unreadable` if an alarm has no
+ * id or an unknown state.
+ */
 export function readAlarms(seen: Seen, words: ExpresswayWording = wordingFor({})): string[] | undefined {
-  const isThere = hasTitle(seen, words.alarms)
-  const rows = seen.rows({ severity: anyOf(words.severity), id: anyOf(words.alarmId) })
-  if (isThere && !rows && seen.shows(anyOf(words.severity))) throw new Error('the alarms on the page have no ID')
-  return isThere ? [...new Set((rows ?? []).flatMap(({ id }) => /\d{5}/.exec(id)?.[0] ?? []))].sort() : undefined
+  const [ID, Severity, State] = [anyOf(words.alarmId), anyOf(words.severity), 'State']
+  if (!hasTitle(seen, words.alarms)) return undefined
+  // A table is found by at least two of its headings.
+  const rows: Record<string, string>[] | undefined = seen.rows({ ID, State }) ?? seen.rows({ ID, Severity })
+  if (!rows && seen.shows(Severity)) throw new Unreadable('the alarms on the page have no ID')
+  if (!rows) return seen.phrases.some(({ role, text }) => role !== 'link' && saysNoAlarms(text)) ? [] : undefined
+  // Other content follows an empty table and could be read as rows.
+  const alarms = rows.filter(row => /\d{5}/.test(row.ID ?? '') || wordIn(row.State ?? '', alarmStates))
+  if (alarms.length === 0 && seen.phrases.some(({ text }) => /^\d{5}$/.test(text)))
+    throw new Unreadable('it shows an ID outside the column of IDs')
+  return alarmsIn({ Alarms: Object.fromEntries(alarms.entries()) })
+}
+
+export function saysNoAlarms(text: string): boolean {
+  return /^\W*(?:there are )?no (?:active )?alarms\b/i.test(text)
 }
 
 /** A page without a Peer column names no peers. */
@@ -89,15 +131,17 @@ export function readDenied(seen: Seen, words: ExpresswayWording = wordingFor({})
   return rows?.map(({ string }) => string) ?? (isThere ? [] : undefined)
 }
 
-/** A page without a table has no CAs. */
+/** A page without a table has no CAs. Throws `Unreadable` if the table lacks one of its headings. */
 export function readTrusted(seen: Seen, words: ExpresswayWording = wordingFor({})): string[] | undefined {
   const isThere = hasTitle(seen, words.trustedCa)
-  const rows = seen.rows({ subject: anyOf(words.subject), issuer: anyOf(words.issuer) }) ?? []
-  return isThere ? rows.map(({ subject }) => subject) : undefined
+  const rows = seen.rows({ subject: anyOf(words.subject), issuer: anyOf(words.issuer) })
+  if (isThere && !rows && seen.shows(anyOf([...words.subject, ...words.issuer])))
+    throw new Unreadable('the table of trusted CAs has other headings. Set `subject` and `issuer` under `labels`.')
+  return isThere ? (rows ?? []).map(({ subject }) => subject) : undefined
 }
 
 /** Whether a title ends with these words: `Registration Deny List`, `You are here: Status > Alarms`. */
-function hasTitle({ phrases }: Seen, labels: readonly string[]): boolean {
-  const title = new RegExp(`(?:^|\\s)(?:${anyOf(labels).source})\\s*$`, 'i')
+export function hasTitle({ phrases }: Seen, labels: readonly string[]): boolean {
+  const title = new RegExp(`(?:^|\\s)(?:${anyOf(labels).source})\\W*$`, 'i')
   return phrases.some(({ role, text }) => role !== 'link' && title.test(text))
 }

@@ -15,12 +15,22 @@ import {
   type ActivityPage,
   readFields,
   readClustering,
+  hasTitle,
   readAlarms,
   readBusyPeers,
   readDenied,
   readTrusted,
 } from './page-contents.ts'
 import { pageWithinMs, type Opened, PeerSession } from './session.ts'
+import { wordsOf } from '../../../access/browser/secrets-on-page.ts'
+import { hasSelector } from '../../../values/exact-read.ts'
+import { shownOutputOf } from '../../../sources/page/whole-page.ts'
+import { attemptToRead, partlyReadable, Unreadable } from '../../../unreadable.ts'
+import type { Fact } from '../../contract/fact.ts'
+import { readFacts, type Origin } from '../../shared/facts/read-facts.ts'
+import { pageAlarms } from '../facts/alarms.ts'
+import { byAddress, pagePeers } from '../facts/peer-states.ts'
+import { sourcesOf, type Sources } from './sources.ts'
 
 export interface FileToSend {
   name: string
@@ -50,30 +60,74 @@ export class PeerPages {
   readonly #words: ExpresswayWording
   readonly #timeoutFactor: number
   readonly #session: PeerSession
+  readonly #sources: Sources
 
   /**
    * `timeoutFactor` multiplies each page's timeout, for uses in which a slow page says nothing about the product. With
-   * `usesBookmarks`, only the first visit to a page goes through the menus.
+   * `usesBookmarks`, only the first visit to a page goes through the menus. `access` reads the target file's own
+   * sources.
    */
   constructor(
     target: ExpresswayTarget,
     node: string,
     browser: KeptBrowser,
     timeoutFactor = 1,
-    { usesBookmarks = false } = {},
+    { usesBookmarks = false, access }: { usesBookmarks?: boolean; access?: Sources } = {},
   ) {
     this.#target = target
     this.#node = node
+    this.#sources = sourcesOf(access ?? { target })
     this.#session = new PeerSession(target, node, browser, { timeoutFactor, usesBookmarks })
     this.url = this.#session.url
     this.#words = wordingFor(target)
     this.#timeoutFactor = timeoutFactor
   }
 
+  /** A part that is unreadable or not checked throws `Unreadable` when it is used. */
   async clustering(signal: AbortSignal): Promise<Clustering> {
-    const shown = await this.#session.visit(clusteringPage, seen => readClustering(seen, this.#words), signal)
+    const { shown } = await this.#clustering(signal)
     markJudged([/(?:Clustering|Certificate):/, anyOf(this.#words.databaseStatus)])
     return shown
+  }
+
+  /** `seen` is absent if the target file's sources give all facts. */
+  async #clustering(signal: AbortSignal): Promise<{ shown: Clustering; seen: Seen | undefined }> {
+    const all = pagePeers(this.#words)
+    const isThere = (seen: Seen): boolean => readClustering(seen, this.#words) !== undefined
+    const origin = this.#origin(clusteringPage, Object.values(all), { isThere, title: this.#words.clustering }, signal)
+    const facts = await readFacts(all, origin)
+    const shown = partlyReadable<Clustering>({
+      peers: () => byAddress(facts.addresses, () => facts.states),
+      certificates: () => byAddress(facts.addresses, () => facts.certificates),
+      database: () => facts.database,
+    })
+    return { shown, seen: origin.seen }
+  }
+
+  /** If the target file replaces one of the facts or leaves it out, the page's title is enough to recognize it. */
+  #origin(
+    menus: string[],
+    facts: Fact<unknown, Seen>[],
+    { isThere, title }: { isThere(seen: Seen): boolean; title: readonly string[] },
+    signal: AbortSignal,
+  ): Origin<Seen> & { seen?: Seen } {
+    const { readings = {}, unwatched = {} } = this.#sources.target
+    const differs = facts.some(({ name }) => name in readings || name in unwatched)
+    const find = (seen: Seen): Seen | undefined =>
+      attemptToRead(() => isThere(seen)) || (differs && hasTitle(seen, title)) ? seen : undefined
+    const origin: Origin<Seen> & { seen?: Seen } = {
+      access: this.#sources,
+      node: this.#node,
+      signal,
+      ask: async () => {
+        const seen = (origin.seen = await this.#session.visit(menus, find, signal, other => other))
+        // Only a selector needs the layout, which takes a second look.
+        const reader = facts.some(({ name }) => hasSelector(readings[name] ?? {})) && this.#session.opened?.reader
+        if (!reader) return { raw: seen, output: { text: wordsOf(seen) } }
+        return { raw: seen, output: shownOutputOf(await reader.untilDisplayed('the page', () => true, signal)) }
+      },
+    }
+    return origin
   }
 
   /** A digest of the cluster configuration XML, which must be the same on all peers. */
@@ -113,30 +167,24 @@ export class PeerPages {
       marksOwn: boolean
     }
   > {
-    const read = (seen: Seen) => {
-      const clustering = readClustering(seen, this.#words)
-      const places = (wanted ?? []).flatMap(label => {
-        const field = seen.field(labelled(label, this.#words))
-        return field ? [{ label, field, place: seen.phrases.indexOf(field) }] : []
-      })
-      const known = places.map(({ field }) => field)
-      const names = seen.phrases.flatMap((phrase, place) => {
-        const name = phrase.name || (seen.phrases[place - 1]?.text ?? '')
-        return fields.includes(phrase.role) && !known.includes(phrase) && name !== '' ? [name] : []
-      })
-      const links = seen.phrases.flatMap(({ role, name, text }) => (role === 'link' ? [name ?? text] : []))
-      return (
-        clustering && {
-          ...clustering,
-          labels: wanted ? places.toSorted((a, b) => a.place - b.place).map(({ label }) => label) : names,
-          values: Object.fromEntries(places.map(({ label, field }) => [label, field.text])),
-          names,
-          links,
-          marksOwn: seen.phrases.some(({ text }) => text.includes('†')),
-        }
-      )
-    }
-    return this.#session.visit(clusteringPage, read, signal)
+    const { shown, seen: visited } = await this.#clustering(signal)
+    const seen = visited ?? (await (await this.#opening(clusteringPage, signal)).reader.look(signal))
+    const places = (wanted ?? []).flatMap(label => {
+      const field = seen.field(labelled(label, this.#words))
+      return field ? [{ label, field, place: seen.phrases.indexOf(field) }] : []
+    })
+    const known = places.map(({ field }) => field)
+    const names = seen.phrases.flatMap((phrase, place) => {
+      const name = phrase.name || (seen.phrases[place - 1]?.text ?? '')
+      return fields.includes(phrase.role) && !known.includes(phrase) && name !== '' ? [name] : []
+    })
+    return Object.assign(shown, {
+      labels: wanted ? places.toSorted((a, b) => a.place - b.place).map(({ label }) => label) : names,
+      values: Object.fromEntries(places.map(({ label, field }) => [label, field.text])),
+      names,
+      links: seen.phrases.flatMap(({ role, name, text }) => (role === 'link' ? [name ?? text] : [])),
+      marksOwn: seen.phrases.some(({ text }) => text.includes('†')),
+    })
   }
 
   /** Fills in these fields on System > Clustering and saves. Returns the page's message. */
@@ -224,7 +272,10 @@ export class PeerPages {
 
   /** The ids of the alarms of all peers that this peer can reach. */
   async alarms(signal: AbortSignal): Promise<string[]> {
-    return this.#session.visit(['Status', 'Alarms'], seen => readAlarms(seen, this.#words), signal)
+    const ids = pageAlarms(this.#words)
+    const isThere = (seen: Seen): boolean => readAlarms(seen, this.#words) !== undefined
+    const origin = this.#origin(['Status', 'Alarms'], [ids], { isThere, title: this.#words.alarms }, signal)
+    return (await readFacts({ ids }, origin)).ids
   }
 
   /** The peers that the first page of this list names. */
@@ -232,12 +283,13 @@ export class PeerPages {
     return this.#session.visit(activityPages[page], seen => readBusyPeers(seen, page, this.#words), signal)
   }
 
-  /** The names on the registration deny list, from all of its pages. */
-  async denied(signal: AbortSignal): Promise<string[]> {
+  /** The names on the registration deny list, from all of its pages. The `sought` ones are found in any column. */
+  async denied(signal: AbortSignal, sought: readonly string[] = []): Promise<string[]> {
     using limit = limited(listLimitMs, signal)
     const read = (seen: Seen) => {
       const names = readDenied(seen, this.#words)
-      return names && { names, seen }
+      const others = seen.phrases.flatMap(({ text }) => (sought.includes(text) && !names?.includes(text) ? text : []))
+      return names && { names: [...names, ...others], seen }
     }
     let part = await this.#session.visit(['Configuration', 'Registration', 'Deny List'], read, limit.signal)
     const all = [...part.names]
@@ -249,6 +301,10 @@ export class PeerPages {
       part = await reader.until('the next page', seen => (seen.says(before) ? undefined : read(seen)), limit.signal)
       all.push(...part.names)
     }
+    if (part.seen.phrases.some(({ text }) => isBeforeLastPage(text)))
+      throw new Unreadable(
+        'the deny list has further pages. Set `nextPage` under `labels` to the link that turns them.',
+      )
     return all
   }
 
@@ -270,6 +326,11 @@ export class PeerPages {
   close(): Promise<void> {
     return this.#session.close()
   }
+}
+
+function isBeforeLastPage(text: string): boolean {
+  const [, page, last] = /\bpage (\d+) of (\d+)/i.exec(text) ?? []
+  return Number(page) < Number(last)
 }
 
 /** Finds a file input by its label, or by the text beside it. */

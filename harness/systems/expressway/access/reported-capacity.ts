@@ -1,16 +1,13 @@
 // Reads the cluster capacity that a peer reports in `xStatus Hardware`, if it reports any.
 import type { NodeLike } from '../../../cluster.ts'
 import type { ExpresswayConsole } from './console.ts'
+import { capacity, type Platform } from '../facts/machine.ts'
 
-export async function reportedCapacity(
+/** A part that is unreadable throws `Unreadable` when it is used. */
+export function reportedCapacity(
   console: ExpresswayConsole,
   node: NodeLike,
   signal: AbortSignal,
-): Promise<{ platform: string; registrations: number; calls: number }> {
-  const hardware = JSON.stringify(await console.status(node, 'Hardware', signal))
-  const said = (name: string): string | undefined => new RegExp(`"${name}":"([^"]*)"`).exec(hardware)?.[1]
-  const [platform, registrations, calls] = [said('VMSize'), Number(said('Registrations')), Number(said('Calls'))]
-  if (platform === undefined || Number.isNaN(registrations + calls))
-    throw new Error(`expected VMSize, Registrations and Calls in xStatus Hardware; got ${hardware.slice(0, 200)}`)
-  return { platform, registrations, calls }
+): Promise<{ platform: Platform; registrations: number; calls: number }> {
+  return console.facts(node, 'xStatus Hardware', capacity, signal)
 }

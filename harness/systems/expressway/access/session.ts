@@ -1,5 +1,5 @@
 // Keeps one session in a peer's web UI across failed pages and restarts, and logs out of it at the end.
-import type { BrowserContext, Cookie, Page } from 'playwright-core'
+import type { BrowserContext, Cookie, Page, Response } from 'playwright-core'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { whenLoadFails } from '../../../access/browser/failed-load.ts'
 import { PageReader } from '../../../access/browser/page-reader.ts'
@@ -17,6 +17,9 @@ import { anyOf, labelled, wordingFor, type ExpresswayWording } from '../labels.t
 import { productTrial } from '../../../access/password-trial.ts'
 import { fillLoginForm, GuiLogin, type LoginAnswer } from '../../../access/browser/gui-login.ts'
 import { saidOn } from './page-contents.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { NotObserved } from '../../../time/eventually.ts'
+import { isReplaying } from '../../../tape.ts'
 
 /** A user would give up after this. A page that has to query an unresponsive peer takes a second. */
 export const pageWithinMs = 5000
@@ -144,8 +147,14 @@ export class PeerSession {
 
   /**
    * Opens a page through the menus and reads it. After a failure the page is abandoned, and the next visit starts over.
+   * If a page of the web UI loads but `read` finds nothing on it, the result is that of `otherwise`, or `Unreadable`.
    */
-  async visit<T>(menus: string[], read: (seen: Seen) => T | undefined, signal: AbortSignal): Promise<T> {
+  async visit<T>(
+    menus: string[],
+    read: (seen: Seen) => T | undefined,
+    signal: AbortSignal,
+    otherwise?: (seen: Seen) => T,
+  ): Promise<T> {
     const title = menus.at(-1) ?? ''
     if (this.#opened?.failed.aborted) await this.giveUp()
     const isNew = this.#opened === undefined
@@ -155,17 +164,21 @@ export class PeerSession {
       using limit = limited(pageLimitMs * this.#timeoutFactor, ended.signal)
       const [from, bookmark] = [page.url(), bookmarks.get(menus.join())]
       const names = menus.map(menu => new RegExp(labelled(menu, this.#words)))
+      using load = watchLoad(page)
       if (bookmark === undefined) await choose(page, reader, names, limit.signal)
       else await loadOnce(page, bookmark, { signal: limit.signal, timeout: pageWithinMs * this.#timeoutFactor })
-      const found = await reader.until(
-        `the page ${title}`,
-        seen => {
-          if (seen.field(anyOf(this.#words.password))) return { page: undefined }
-          const page = read(seen)
-          return page === undefined ? undefined : { page }
-        },
-        limit.signal,
-      )
+      let last: Seen | undefined
+      const find = (seen: Seen): { page: T | undefined } | undefined => {
+        last = load.succeeded() ? seen : undefined
+        if (seen.field(anyOf(this.#words.password))) return { page: undefined }
+        const page = read(seen)
+        return page === undefined ? undefined : { page }
+      }
+      const found = await reader.until(`the page ${title}`, find, limit.signal).catch((error: unknown) => {
+        if (!(error instanceof NotObserved) || !last || !this.#isIn(last)) throw error
+        if (otherwise) return { page: otherwise(last) }
+        throw error.cause instanceof Unreadable ? error.cause : notUnderstood(menus, last)
+      })
       if (found.page !== undefined) {
         // An unchanged address does not identify the page, and one with a fragment may not load it anew.
         if (this.#usesBookmarks && page.url() !== from && !page.url().includes('#'))
@@ -176,7 +189,7 @@ export class PeerSession {
       // A restart of the peer has ended the session.
       await this.giveUp()
       this.#cookies = []
-      return await this.visit(menus, read, signal)
+      return await this.visit(menus, read, signal, otherwise)
     } catch (error) {
       const cause: unknown = this.#opened?.failed.reason ?? error
       await this.giveUp()
@@ -256,4 +269,22 @@ export class PeerSession {
   #isIn(seen: Seen): boolean {
     return seen.shows(anyOf(this.#words.system)) && !seen.field(anyOf(this.#words.password))
   }
+}
+
+/** Whether the latest page that was requested from now on has been served. Until then, the old page is visible. */
+function watchLoad(page: Page): { succeeded(): boolean } & Disposable {
+  // A saved check has only the last look at each page.
+  let isServed = isReplaying()
+  const onResponse = (response: Response): void => {
+    if (response.request().isNavigationRequest() && response.frame() === page.mainFrame()) isServed = response.ok()
+  }
+  page.on('response', onResponse)
+  return { succeeded: () => isServed, [Symbol.dispose]: () => void page.off('response', onResponse) }
+}
+
+function notUnderstood(menus: string[], seen: Seen): Unreadable {
+  return new Unreadable(
+    `Haywire does not understand ${menus.join(' > ')}, which is ${seen.headline()}. ` +
+      'If its labels differ from the documented ones, set them under `labels`.',
+  )
 }

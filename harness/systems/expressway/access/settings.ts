@@ -6,6 +6,11 @@ import { Refused, type ExpresswayConsole } from './console.ts'
 import type { Setting } from '../parse/xconfiguration.ts'
 import { nodeAt } from '../peers.ts'
 import type { ExpresswayTarget } from '../target.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { clusterSettings, type ListedPeer } from '../facts/cluster-settings.ts'
+import { wordingFor, type ExpresswayWording } from '../labels.ts'
+import { plain } from '../parse/wording.ts'
+import { quoted } from '../../transcripts/transcript.ts'
 
 /** The maximum length of a deny list name, in characters. */
 export const longestName = 60
@@ -34,11 +39,15 @@ export async function deny(
   signal?: AbortSignal,
   description = 'Haywire, may be deleted',
 ): Promise<void> {
-  await console.enter(
+  const answer = await console.enter(
     node,
     `xCommand DenyListAdd PatternString: "${name}" PatternType: "Exact" Description: "${description}"`,
     signal,
   )
+  // If the result has another word than OK, only the list shows whether it was added.
+  if (!/\(status\s*=(?!\s*OK\))/i.test(answer)) return
+  if (!(await deniedOn(console, node, signal)).some(entry => entry.name === name))
+    throw new Unreadable(`${name} is not on the deny list after the answer ${quoted(answer.trim())}`)
 }
 
 /**
@@ -76,10 +85,13 @@ async function nameAt(
   id: string,
   signal: AbortSignal | undefined,
 ): Promise<string | undefined> {
-  const entries = await console.settings(node, `${element} ${id}`, signal).then(deniedIn, (error: unknown) => {
-    if (error instanceof Refused) return deniedOn(console, node, signal)
-    throw error
-  })
+  const entries = await console.settings(node, `${element} ${id}`, signal).then(
+    settings => deniedIn(settings, console.words),
+    (error: unknown) => {
+      if (error instanceof Refused) return deniedOn(console, node, signal)
+      throw error
+    },
+  )
   return entries.find(entry => entry.id === id)?.name
 }
 
@@ -89,41 +101,51 @@ export async function deniedOn(
   node: NodeLike,
   signal?: AbortSignal,
 ): Promise<DeniedName[]> {
-  const settings = await console.settings(node, element, signal).catch((error: unknown) => {
+  const settings = await console.settings(node, element, signal).catch(async (error: unknown) => {
     if (!(error instanceof Refused)) throw error
     // The console may reject an empty list, but never its parent element.
-    return console.settings(node, 'Registration', signal)
+    const all = await console.settings(node, 'Registration', signal)
+    return all.filter(({ path }) => plain(path.join(' ')).startsWith(plain(element)))
   })
-  return deniedIn(settings)
+  return deniedIn(settings, console.words)
 }
 
-function deniedIn(settings: Setting[]): DeniedName[] {
-  const byId = (field: string): [id: string, value: string][] => {
-    const place = new RegExp(`^registration denylist (\\d+) ${field}$`, 'i')
-    return settings.flatMap(({ path, value }) => {
-      const id = place.exec(path.join(' '))?.[1]
-      return id === undefined ? [] : [[id, value]]
-    })
-  }
-  const descriptions = new Map(byId('description'))
-  return byId('pattern string').map(([id, name]) => ({ id, name, description: descriptions.get(id) ?? '' }))
+/** Throws `Unreadable` if the list has values, but none of them is a name. */
+function deniedIn(settings: Setting[], words: ExpresswayWording = wordingFor({})): DeniedName[] {
+  const fields = settings.flatMap(({ path, value }) => {
+    const [, id, field = ''] = /^\D+ (\d+) (.+)$/.exec(path.join(' ')) ?? []
+    return id === undefined ? [] : { id, field: plain(field), value }
+  })
+  // A label in the target file may be meant only for the web UI.
+  const called = (label: 'patternString' | 'description') =>
+    fields.filter(({ field }) => [...words[label], ...wordingFor({})[label]].map(plain).includes(field))
+  const [names, descriptions] = [
+    called('patternString'),
+    new Map(called('description').map(one => [one.id, one.value])),
+  ]
+  const other = fields.find(({ value }) => value !== '')
+  if (names.length === 0 && other)
+    throw new Unreadable(
+      `the entries of the deny list have no ${words.patternString[0]}. Set \`patternString\` under \`labels\`.`,
+    )
+  return names.map(({ id, value: name }) => ({ id, name, description: descriptions.get(id) ?? '' }))
 }
 
 /** Where the XML API has the deny list. */
 export const deniedLocation = '/Configuration/Registration/DenyList'
 
-/** The peer addresses that are set in `xConfiguration Alternates`. */
-export function peerAddresses(settings: Setting[]): { number: number; address: string }[] {
-  return settings.flatMap(({ path, value }) => {
-    const [, number] = /^alternates (?:peer )?(\d) (?:peer )?address$/i.exec(path.join(' ')) ?? []
-    return number === undefined || value === '' ? [] : [{ number: Number(number), address: value }]
-  })
+/** The peer list and the primary's number. A part that is unreadable throws `Unreadable` when it is used. */
+export function clusterSettingsOn(
+  console: ExpresswayConsole,
+  node: NodeLike,
+  signal?: AbortSignal,
+): Promise<{ peers: ListedPeer[]; primary: number }> {
+  return console.facts(node, 'xConfiguration Alternates', clusterSettings, signal)
 }
 
-/** The primary's number in `xConfiguration Alternates`. Before X14 it was called the master. */
-export function primaryNumber(settings: Setting[]): number | undefined {
-  const found = settings.find(({ path }) => /^alternates configuration(primary|master)$/i.test(path.join(' ')))
-  return found && Number(found.value)
+/** The address of the configuration primary, according to one peer. */
+export function primaryAddress({ peers, primary }: { peers: ListedPeer[]; primary: number }): string | undefined {
+  return peers.find(({ number }) => number === primary)?.address
 }
 
 /** The configuration primary, according to the first peer that answers. Rejects if none does. */
@@ -132,18 +154,18 @@ export async function primaryOf(
   target: ExpresswayTarget,
   signal?: AbortSignal,
 ): Promise<string> {
-  const failures: string[] = []
-  for (const { name } of target.nodes) {
-    const settings = await console.settings(name, 'Alternates', signal).catch((error: unknown) => {
-      failures.push((error as Error).message)
-      return []
-    })
-    const wanted = primaryNumber(settings)
-    const address = peerAddresses(settings).find(({ number }) => number === wanted)?.address
-    const node = address === undefined ? undefined : nodeAt(address, target)
-    if (node !== undefined) return node
-    if (settings.length > 0)
-      failures.push(`the primary of ${name} is ${address ?? 'not set'}, which matches no node of the target`)
-  }
-  throw new Error(`no peer reports the configuration primary: ${failures.join('; ')}`)
+  const failures: Error[] = []
+  for (const { name } of target.nodes)
+    try {
+      const address = primaryAddress(await clusterSettingsOn(console, name, signal))
+      const node = address === undefined ? undefined : nodeAt(address, target)
+      if (node !== undefined) return node
+      failures.push(new Error(`the primary of ${name} is ${address ?? 'not set'}, which matches no node of the target`))
+    } catch (error) {
+      failures.push(error as Error)
+    }
+  throw (
+    failures.find(error => error instanceof Unreadable) ??
+    new Error(`no peer reports the configuration primary: ${failures.map(({ message }) => message).join('; ')}`)
+  )
 }

@@ -1,26 +1,21 @@
 // Reads a peer's version, uptime and options from `xStatus SystemUnit`.
 import type { ClusterNode } from '../../../cluster.ts'
 import type { Expressway } from '../expectations/expectations.ts'
-import type { XStatus } from '../parse/xstatus.ts'
+import { softwareVersion } from '../facts/machine.ts'
+import { valuesBelow, wordIn } from '../parse/wording.ts'
 
 /** The software version, such as X14.2.5, the seconds since the start, or an option that is `True` or `False`. */
 type Field = 'Version' | 'Uptime' | 'Expressway' | 'DualNetworkInterfaces'
 
-/** Reads one value of `xStatus SystemUnit` from a peer's console. */
+/** Reads one value of `xStatus SystemUnit` from a peer's console. Rejects with `Unreadable` if it has no version. */
 export async function systemUnit(
   { console }: Pick<Expressway, 'console'>,
   node: ClusterNode,
   name: Field,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  return valueIn(await console.status(node, 'SystemUnit', signal), name)
-}
-
-/** Searches nested blocks, because the version is inside `Software`. */
-function valueIn(status: XStatus, wanted: Field): string | undefined {
-  return Object.entries(status)
-    .map(([name, value]) =>
-      typeof value === 'string' ? (name === wanted ? value : undefined) : valueIn(value, wanted),
-    )
-    .find(value => value !== undefined)
+  if (name === 'Version')
+    return (await console.facts(node, 'xStatus SystemUnit', { softwareVersion }, signal)).softwareVersion
+  const [value] = valuesBelow(await console.status(node, 'SystemUnit', signal), name)
+  return value && (wordIn(value, ['True', 'False']) ?? value)
 }

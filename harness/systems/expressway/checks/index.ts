@@ -15,7 +15,7 @@ import { health } from './health.ts'
 import { joinedPeersKeepUp } from './joined-peers-keep-up.ts'
 import { noDroppedCalls } from './no-dropped-calls.ts'
 import { unlessOfTwoVersions } from './two-versions.ts'
-import { gapMs, lossesShownBy, lostBy, surfacesOf } from './readings.ts'
+import { factsBehind, gapMs, lossesShownBy, lostBy, needingFacts, surfacesOf, unreadOn } from './readings.ts'
 import { lostPeer } from './lost-peer.ts'
 import { always, never, primaryStays, hasSurvivorsOfNodeLoss } from '../../../checks/rules.ts'
 import { differing, generalChecks } from '../../../checks/general.ts'
@@ -76,9 +76,14 @@ const general = generalChecks({
     missing: view =>
       surfacesOf(view).flatMap(({ node, name, readings, odd: invalid }) => [
         ...invalid,
+        ...unreadOn({ name, readings }, 'peers'),
         ...missingSamples(view, name, readings, gapMs, outOfReach(view, node, readings)),
       ]),
-    adapt: check => withHalfLink({ ...check, needs: ['peers-by-console', 'clustering-page', 'alarms-by-page'] }),
+    adapt: check =>
+      needingFacts(
+        [...factsBehind.console.peers, ...factsBehind.page.peers],
+        withHalfLink({ ...check, needs: ['peers-by-console', 'clustering-page', 'alarms-by-page'] }),
+      ),
   },
   clusterConverges: clusterConverges(health),
   lostNodesReported: { ...lostPeer, ...differing({ judges: hasSurvivorsOfNodeLoss, needs: ['peers-by-console'] }) },
@@ -111,11 +116,11 @@ export const expresswayChecks: Check[] = [
     statement:
       'Changes on the primary reach every peer within a replication cycle; changes on other peers are overwritten.',
   }),
-  noSpuriousAlarms,
-  withHalfLink(joinedPeersKeepUp),
+  needingFacts(factsBehind.console.alarms, noSpuriousAlarms),
+  needingFacts(factsBehind.console.peers, withHalfLink(joinedPeersKeepUp)),
   endpointsAreServed,
   endpointsStayRegistered,
   noDroppedCalls,
   noStuckCalls,
-  oneClusterConfiguration,
+  needingFacts([...Object.values(factsBehind.page).flat(), 'clustering-page.database'], oneClusterConfiguration),
 ]

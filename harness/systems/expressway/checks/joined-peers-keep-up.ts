@@ -9,7 +9,7 @@ import { atTime, limitOf, missingLimit, type AppliedLimit } from '../../../check
 import { sayMs } from '../../../time/duration.ts'
 import { highestOf, type ConsoleSample } from '../probes/console.ts'
 import { settings } from '../workload/writes.ts'
-import { consolesOf, gapMs, isHalfApart, nodeCalled, pagesOf } from './readings.ts'
+import { consolesOf, gapMs, isHalfApart, nodeCalled, pagesOf, unreadOn } from './readings.ts'
 import { always } from '../../../checks/rules.ts'
 
 export const joinedPeersKeepUp: Check = {
@@ -47,7 +47,7 @@ export const joinedPeersKeepUp: Check = {
             ? []
             : [finding(`${node} was never seen connected to the primary for ${sayMs(copy.limit)}`)],
         ),
-        ...others.flatMap(({ odd }) => odd),
+        ...others.flatMap(peer => [...peer.odd, ...unreadOn(peer, 'peers')]),
       ],
       seen: () =>
         finding(

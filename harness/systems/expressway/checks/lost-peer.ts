@@ -1,6 +1,6 @@
 // Which other peers the console and the Clustering page of each Expressway peer show as working.
 import { showingAsWorking, type LossReportFacts } from '../../../checks/status/lost-nodes-reported.ts'
-import { nodeCalled, surfacesOf } from './readings.ts'
+import { hasRead, nodeCalled, surfacesOf } from './readings.ts'
 
 export const lostPeer: LossReportFacts = {
   statement: 'Neither the console nor the Clustering page shows a lost peer as active for longer than the limit.',
@@ -9,8 +9,10 @@ export const lostPeer: LossReportFacts = {
     surfacesOf(view).map(({ name, node, readings }) => ({
       surface: name,
       node,
-      readings: showingAsWorking(readings, ({ peers }) =>
-        Object.keys(peers).flatMap(address => (peers[address] && nodeCalled(view, address)) || []),
+      readings: showingAsWorking(readings, sample =>
+        hasRead(sample, 'peers')
+          ? Object.keys(sample.peers).flatMap(address => (sample.peers[address] && nodeCalled(view, address)) || [])
+          : undefined,
       ),
     })),
 }

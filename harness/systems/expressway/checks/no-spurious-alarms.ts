@@ -5,7 +5,7 @@ import { evidenceOf } from '../../../checks/analysis/evidence.ts'
 import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { atTime } from '../../../checks/analysis/format.ts'
 import { clusterAlarms } from '../peers.ts'
-import { consolesOf, type PeerSurface } from './readings.ts'
+import { consolesOf, hasRead, unreadOn, type PeerSurface } from './readings.ts'
 import { always } from '../../../checks/rules.ts'
 import { storedId } from '../../../history/stored-ids.ts'
 
@@ -24,6 +24,7 @@ export const noSpuriousAlarms: Check = {
       broken: raised.flatMap(({ spurious }) => spurious),
       missing: consoles.flatMap(({ name, readings, odd: invalid }) => [
         ...invalid,
+        ...unreadOn({ name, readings }, 'alarms'),
         ...(readings.some(({ value }) => value) ? [] : [finding(`${name} never answered`)]),
       ]),
       seen: () => finding(`no spurious alarm among the ${raised.reduce((sum, { count }) => sum + count, 0)} raised`),
@@ -39,7 +40,7 @@ function raisedAlarmsOf(view: ScenarioView, { name, readings }: PeerSurface): { 
   let count = 0
   const spurious: Finding[] = []
   for (const { t, end, value } of readings) {
-    if (!value) continue
+    if (!value || !hasRead(value, 'alarms')) continue
     const alarms = clusterAlarms(value.alarms)
     for (const alarm of alarms.filter(one => !there.includes(one))) {
       const before = lastRaised.get(alarm)

@@ -20,7 +20,9 @@ export const oneClusterConfiguration: Check = {
         what: 'the digest of the cluster configuration',
         views: pagesOf(view).map(({ node, name, readings }) =>
           viewOf(`the XML of ${node}`, readings, gapMs, sample =>
-            sample.database === true && complaintOf(name, sample) === undefined ? (sample.cluster ?? null) : null,
+            sample.database === true && !sample.unread && complaintOf(name, sample) === undefined
+              ? (sample.cluster ?? null)
+              : null,
           ),
         ),
       },

@@ -1,5 +1,5 @@
 // Reads what each peer's console and web UI showed from the history, for the checks.
-import type { ScenarioView } from '../../../check.ts'
+import type { Check, ScenarioView } from '../../../check.ts'
 import {
   isRecord,
   lacks,
@@ -13,8 +13,9 @@ import {
 import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { viewOf, type View } from '../../../checks/status/consistent-status.ts'
 import { troubleIn } from '../peers.ts'
-import type { ConsoleSample, WatchedSample } from '../probes/console.ts'
+import type { ConsoleSample, SamplePart, WatchedSample } from '../probes/console.ts'
 import type { WatchedPage } from '../probes/page.ts'
+import { finding, type Finding } from '../../../checks/analysis/findings.ts'
 
 /** How long a sample stays valid if no newer one arrives, in ms: a few periods of the slower probe. */
 export const gapMs = 20_000
@@ -40,6 +41,32 @@ const surfacesBy = (probe: 'console' | 'page') =>
 export const consolesOf = surfacesBy('console')
 export const pagesOf = surfacesBy('page')
 export const surfacesOf = (view: ScenarioView): PeerSurface[] => [...consolesOf(view), ...pagesOf(view)]
+
+/** The facts that each part of a sample is read from. */
+export const factsBehind = {
+  console: { alarms: ['alarms-by-console.ids'], peers: ['peers-by-console.addresses', 'peers-by-console.states'] },
+  page: { alarms: ['alarms-by-page.ids'], peers: ['clustering-page.addresses', 'clustering-page.states'] },
+}
+
+/** The check is not checked if one of these facts is not. */
+export function needingFacts(facts: string[], check: Check): Check {
+  return {
+    ...check,
+    unwatched: view => facts.flatMap(fact => view.begin?.unwatched?.[fact] ?? [])[0] ?? check.unwatched?.(view),
+  }
+}
+
+export function hasRead({ unread = [] }: ConsoleSample, part: SamplePart): boolean {
+  return !unread.includes(part)
+}
+
+/** Missing evidence, if this part was unreadable in more than a single sample. */
+export function unreadOn({ name, readings }: Pick<PeerSurface, 'name' | 'readings'>, part: SamplePart): Finding[] {
+  const [first, ...more] = readings.filter(({ value }) => value && !hasRead(value, part))
+  return first && more.length > 0
+    ? [finding(`the ${part} on ${name} were unreadable in ${more.length + 1} samples`, first.t)]
+    : []
+}
 
 /** If the web UI could not be read while the cluster was healthy, later samples of it prove nothing. */
 export function pagesAreRead(view: ScenarioView): boolean {
@@ -87,7 +114,9 @@ function sparesGatekeepers({ drops }: FaultTimeline): boolean {
 
 /** The lost peers that a console or web UI shows. A console is ignored while only the databases are partitioned. */
 export function lossesShownBy(view: ScenarioView, surface: PeerSurface, says: (sample: ConsoleSample) => string): View {
-  const shown = viewOf(surface.name, surface.readings, gapMs, says)
+  const shown = viewOf(surface.name, surface.readings, gapMs, sample =>
+    hasRead(sample, 'peers') ? says(sample) : null,
+  )
   if (!consolesOf(view).includes(surface)) return shown
   const samples = shown.looks.map(sample =>
     isHalfApart(view, nodesOf(view), sample) ? { ...sample, says: null } : sample,
@@ -116,6 +145,7 @@ function readSample(value: unknown): Seen | undefined {
     value.alarms.every(alarm => typeof alarm === 'string') &&
     isRecord(value.peers) &&
     Object.values(value.peers).every(inTouch => typeof inTouch === 'boolean') &&
+    (value.unread === undefined || Array.isArray(value.unread)) &&
     (value.has === undefined || (isRecord(value.has) && Object.values(value.has).every(Number.isInteger)))
     ? (value as unknown as Seen)
     : undefined

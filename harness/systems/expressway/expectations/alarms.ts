@@ -3,8 +3,7 @@ import { message } from '../../../message.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import { timeoutsFor } from '../limits.ts'
 import { clusterAlarms } from '../peers.ts'
-import { alarmsInXml } from '../parse/xml.ts'
-import { xmlAt } from '../access/api.ts'
+import { alarmsByXml } from '../access/api.ts'
 import { type Nodes, type BySome, type Shown, bySurface, chosen } from './surfaces.ts'
 import type { Parts } from './parts.ts'
 
@@ -21,10 +20,7 @@ export async function expectAlarms(
   const surfaces: Shown<string[]>['surfaces'] = {
     console: ['alarms-by-console', (node, signal) => parts.console.alarms(node, signal)],
     page: ['alarms-by-page', (node, signal) => parts.pagesOf(node.name).alarms(signal)],
-    XML: [
-      'alarms-by-xml',
-      async (node, signal) => alarmsInXml(await xmlAt('/Status/Alarm', node, parts.cluster.target, signal)),
-    ],
+    XML: ['alarms-by-xml', (node, signal) => alarmsByXml(node, parts.cluster.access, signal)],
   }
   await bySurface(parts.story, nodes, {
     title: node =>

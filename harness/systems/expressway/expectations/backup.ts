@@ -4,7 +4,9 @@ import { message } from '../../../message.ts'
 import { addressFields, restart, save } from './clustering.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { Expressway } from './expectations.ts'
-import type { FileToSend } from '../access/pages.ts'
+import type { FileToSend, PeerPages } from '../access/pages.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { textOf } from '../../../text/error-text.ts'
 
 const page = ['Maintenance', 'Backup and restore']
 const passwords = ['Encryption password', 'Confirm encryption password']
@@ -34,24 +36,32 @@ export async function expectStars(expressway: Expressway, node: ClusterNode, opt
       page: page.join(' > '),
       node,
     }),
-    () => pages.starred(page, passwords, story.signal),
+    () =>
+      requiredFields(pages, story.signal).catch((error: unknown) =>
+        cluster.target.twin ? Promise.reject(error) : textOf(error),
+      ),
   )
   // No document says which pages have stars, so a real peer may have none here.
   if (starred.length === 0 && !cluster.target.twin) return
   await story.expect(message('step.backup-without-password', 'a backup of {node} without a password', { node }), {
     check: 'gui-as-documented',
     expected: 'the password fields have a star, and no backup is made',
-    acts: true,
+    ...(typeof starred === 'string' ? { unreadable: starred } : { acts: true }),
     ...options,
     look: async signal => {
       const isMade = await pages.givesFile(page, createBackup, signal)
       return {
         value: starred,
         satisfied: starred.length > 0 && !isMade,
-        observed: `fields with a star: ${starred.join(', ') || 'none'}; ${isMade ? 'a' : 'no'} backup was made`,
+        observed: `fields with a star: ${[starred].flat().join(', ') || 'none'}; ${isMade ? 'a' : 'no'} backup was made`,
       }
     },
   })
+}
+
+async function requiredFields(pages: PeerPages, signal: AbortSignal): Promise<string[]> {
+  if (!(await pages.offers(page, createBackup, signal))) throw new Unreadable(`the page has no button ${createBackup}`)
+  return pages.starred(page, passwords, signal)
 }
 
 /**

@@ -1,48 +1,25 @@
-// Checks a cluster's capacity against Cisco's table for four peers. Further peers add only resilience, and a cluster of
-// small VMs has the capacity of one.
+// Checks a cluster's capacity against Cisco's table for its version and size. Without a table, it is not checked.
 import type { ClusterNode } from '../../../cluster.ts'
 import { message, nested } from '../../../message.ts'
 import { reportedCapacity } from '../access/reported-capacity.ts'
 import { fillWithCalls } from '../workload/full-load.ts'
 import type { Expressway } from './expectations.ts'
-
-interface Capacity {
-  registrations: number
-  'audio calls': number
-  'video calls': number
-}
+import { Unreadable } from '../../../unreadable.ts'
+import { systemUnit } from '../access/system-unit.ts'
+import { capacityOf, type Capacity } from '../capacity-tables.ts'
+import type { Platform } from '../facts/machine.ts'
 
 type Kind = 'audio calls' | 'video calls'
 
 /** Allowance for the calls that the probes' own SIP endpoints hold on each peer. */
 const ownOfEachPeer = 4
 
-/**
- * The capacity of four peers, by the product's name for the platform. Source: the capacity table in Cisco's document.
- */
-const ofFour: Record<string, Capacity> = {
-  ce1200: { registrations: 20_000, 'audio calls': 4000, 'video calls': 2000 },
-  large: { registrations: 20_000, 'audio calls': 4000, 'video calls': 2000 },
-  medium: { registrations: 10_000, 'audio calls': 800, 'video calls': 400 },
-  small: { registrations: 2000, 'audio calls': 40, 'video calls': 40 },
-}
-
-function capacityOf(platform: string, peers: number): Capacity {
-  const table = ofFour[platform.toLowerCase()]
-  if (!table) throw new Error(`Cisco’s capacity table has no platform ${platform}`)
-  const share = /^small$/i.test(platform) ? 1 : Math.min(peers, 4) / 4
-  return {
-    registrations: table.registrations * share,
-    'audio calls': table['audio calls'] * share,
-    'video calls': table['video calls'] * share,
-  }
-}
-
 /** Expects each peer to report the capacity that Cisco's table gives for its platform and this number of peers. */
 export async function expectCapacity(
-  { cluster, console, story }: Expressway,
-  { rows, peers = cluster.nodes }: { rows: string[]; peers?: readonly ClusterNode[] },
+  expressway: Expressway,
+  { rows, peers = expressway.cluster.nodes }: { rows: string[]; peers?: readonly ClusterNode[] },
 ): Promise<void> {
+  const { console, story } = expressway
   for (const node of peers)
     await story.expect(
       message('step.what-says-that-cluster-carries', 'the cluster capacity that {node} reports', { node }),
@@ -53,13 +30,17 @@ export async function expectCapacity(
         rows,
         look: async signal => {
           const { platform, registrations, calls } = await reportedCapacity(console, node, signal)
-          const expected = capacityOf(platform, peers.length)
+          const table = await tableFor(expressway, node, platform, signal)
+          const expected = {
+            registrations: table('registrations', peers.length),
+            calls: table('audio calls', peers.length),
+          }
           return {
             value: registrations,
-            satisfied: registrations === expected.registrations && calls === expected['audio calls'],
+            satisfied: registrations === expected.registrations && calls === expected.calls,
             observed:
               `${registrations} registrations and ${calls} calls; ` +
-              `the table has ${expected.registrations} and ${expected['audio calls']}`,
+              `the table has ${expected.registrations} and ${expected.calls}`,
           }
         },
       },
@@ -70,11 +51,12 @@ export async function expectCapacity(
  * Places calls on each peer in turn until it refuses them. Expects the first peer to accept the capacity of one, and
  * all together the capacity in Cisco's table.
  */
-export async function expectToCarry(
-  { cluster: { nodes, target }, console, story }: Expressway,
-  kind: Kind,
-  { rows }: { rows: string[] },
-): Promise<void> {
+export async function expectToCarry(expressway: Expressway, kind: Kind, { rows }: { rows: string[] }): Promise<void> {
+  const {
+    cluster: { nodes, target },
+    console,
+    story,
+  } = expressway
   const { sip, small } = target
   const [first] = nodes
   if (!sip || !first) return
@@ -93,9 +75,9 @@ export async function expectToCarry(
       expected: 'the capacity in Cisco’s table, both for the cluster and for the first peer',
       rows,
       look: async signal => {
-        const platform = small ? 'small' : (await reportedCapacity(console, first, signal)).platform
-        const ofOne = capacityOf(platform, 1)[kind]
-        const most = capacityOf(platform, nodes.length)[kind]
+        const platform = small ? 'Small' : (await reportedCapacity(console, first, signal)).platform
+        const table = await tableFor(expressway, first, platform, signal)
+        const [ofOne, most] = [table(kind, 1), table(kind, nodes.length)]
         const filled = await fillWithCalls(nodes, sip, { most, video: kind === 'video calls' }, signal)
         const taken = filled.map(each => each.taken)
         const all = taken.reduce((sum, each) => sum + each, 0)
@@ -110,4 +92,21 @@ export async function expectToCarry(
       },
     },
   )
+}
+
+/** The table for a peer's version. A figure that it lacks makes the assertion not checked. */
+async function tableFor(
+  expressway: Expressway,
+  node: ClusterNode,
+  platform: Platform,
+  signal: AbortSignal,
+): Promise<(what: keyof Capacity, peers: number) => number> {
+  const version = (await systemUnit(expressway, node, 'Version', signal)) ?? ''
+  return (what, peers) => {
+    const figure = capacityOf(what, { version, platform, peers })
+    if (figure !== undefined) return figure
+    throw new Unreadable(`Haywire has no figure for the ${what} of ${platform} peers with ${version}`, {
+      isLeftOut: true,
+    })
+  }
 }

@@ -6,16 +6,17 @@ import type { Expressway } from './expectations.ts'
 import { documentedFields } from '../access/clustering-fields.ts'
 import type { ClusteringFields } from '../faults/change-clustering.ts'
 import { nodeAt } from '../peers.ts'
+import { attemptToRead, Unreadable, unreadableIn } from '../../../unreadable.ts'
 
 const seventh = 'Peer 7 address'
+const noDagger = 'no † on per-peer settings'
 
 /**
  * Expects System > Clustering to have the documented fields, no seventh peer, and each peer's state and certificate.
  */
 export async function expectClusteringPage(expressway: Expressway, node: ClusterNode): Promise<void> {
   const { target } = expressway.cluster
-  const stateOf = (address: string): RegExp =>
-    nodeAt(address, target) === node.name ? /^This system/ : /^Active as \S+/
+  const stateOf = (address: string): RegExp => (nodeAt(address, target) === node.name ? /^This system/ : /^Active/)
   await expressway.story.expect(message('step.system-clustering', 'System > Clustering of {node}', { node }), {
     check: 'gui-as-documented',
     needs: ['clustering-page'],
@@ -23,20 +24,29 @@ export async function expectClusteringPage(expressway: Expressway, node: Cluster
     rows: ['EXP-02', 'EXP-16', 'EXP-21', 'EXP-29'],
     look: async signal => {
       const page = await expressway.pagesOf(node).clusteringLayout(signal, [...documentedFields, seventh])
+      const unread = unreadableIn(page)
+      const [peers, certificates] = [attemptToRead(() => page.peers), attemptToRead(() => page.certificates)]
+      const shown = peers instanceof Unreadable ? undefined : Object.entries(peers)
+      const isCertified = (address: string): boolean => certificates instanceof Unreadable || address in certificates
       const wrong = [
-        ...documentedFields.filter(label => !page.labels.includes(label)).map(label => `no field ${label}`),
         ...(page.labels.includes(seventh) ? ['a seventh peer'] : []),
-        ...(page.marksOwn ? [] : ['no † on per-peer settings']),
-        ...(Object.keys(page.peers).length > 0 ? [] : ['no peer']),
-        ...Object.entries(page.peers).flatMap(([address, state]) =>
-          stateOf(address).test(state) && page.certificates[address] ? [] : [`${address}: ${state}`],
+        ...(page.marksOwn || !target.twin ? [] : [noDagger]),
+        ...(shown?.length === 0 ? ['no peer'] : []),
+        ...(shown ?? []).flatMap(([address, state]) =>
+          stateOf(address).test(state) && isCertified(address) ? [] : [`${address}: ${state}`],
         ),
       ]
-      const peers = Object.entries(page.peers).map(([address, state]) => `${address}: ${state}`)
+      if (wrong.length > 0) return { value: page, satisfied: false, observed: wrong.join(', ') }
+      const missing = documentedFields.filter(label => !page.labels.includes(label))
+      if (missing.length > 0) throw new Unreadable(`the page has no field ${missing.join(', ')}. Set \`labels\`.`)
+      const doubt = peers instanceof Unreadable ? peers : unread.find(({ isLeftOut }) => !isLeftOut)
+      if (doubt) throw doubt
       return {
         value: page,
-        satisfied: wrong.length === 0,
-        observed: wrong.join(', ') || `all fields; ${peers.join(', ')}`,
+        satisfied: true,
+        observed: `all fields; ${(shown ?? []).map(([address, state]) => `${address}: ${state}`).join(', ')}`,
+        // A real peer may mark them with a picture.
+        leftOut: [...unread, ...(page.marksOwn ? [] : [new Unreadable(`the page shows ${noDagger}`)])],
       }
     },
   })

@@ -5,10 +5,11 @@ import type { ExpectOptions } from '../../shared/expectations.ts'
 import { chosen, type BySome, type Nodes, type ExpectedSurface } from './surfaces.ts'
 import type { Expressway } from './expectations.ts'
 import { modeField, primaryField } from '../access/clustering-fields.ts'
-import { inTouchBy, nodeAt } from '../peers.ts'
-import { primaryNumber } from '../access/settings.ts'
-import { peersByRest, xmlAt } from '../access/api.ts'
-import { primaryInXml } from '../parse/xml.ts'
+import { inTouchBy, nodeAt, resolvedIn } from '../peers.ts'
+import { clusterSettingsOn } from '../access/settings.ts'
+import { peersByRest, primaryByXml } from '../access/api.ts'
+import { attemptToRead, ifChecked, Unreadable } from '../../../unreadable.ts'
+import { countIn, knownWord } from '../parse/wording.ts'
 
 /** Expects each of `nodes` to show `primary` as the configuration primary, in the console, web UI and XML. */
 export async function expectPrimary(
@@ -30,22 +31,13 @@ export async function expectPrimary(
     within: timeouts.copy,
     ...options,
     surfaces: {
-      console: [
-        'cluster-settings',
-        async (node, signal) => primaryNumber(await console.settings(node, 'Alternates', signal)),
-      ],
+      console: ['cluster-settings', async (node, signal) => (await clusterSettingsOn(console, node, signal)).primary],
       page: [
         'clustering-page',
         async (node, signal) =>
-          Number((await expressway.pagesOf(node).clusteringFields([primaryField], signal))[primaryField]),
+          countIn((await expressway.pagesOf(node).clusteringFields([primaryField], signal))[primaryField] ?? ''),
       ],
-      XML: [
-        'cluster-settings-by-xml',
-        async (node, signal) => {
-          const xml = await xmlAt('/Configuration/Alternates', node, cluster.target, signal)
-          return primaryInXml(xml) ?? NaN
-        },
-      ],
+      XML: ['cluster-settings-by-xml', (node, signal) => primaryByXml(node, cluster.access, signal)],
     },
     judge: number => ({ satisfied: number === wanted, observed: `peer ${number}` }),
   })
@@ -71,14 +63,18 @@ export async function expectGreen(
         'peers-by-console',
         async (node, signal) => ({
           peers: inTouchBy(await console.peers(node, signal), node.name, cluster.target),
-          database: 'Active',
+          database: 'Active' as string | undefined,
         }),
       ],
       page: [
         'clustering-page',
         async (node, signal) => {
-          const { peers, database } = await expressway.pagesOf(node).clustering(signal)
-          return { peers: inTouchBy(peers, node.name, cluster.target), database }
+          const shown = await expressway.pagesOf(node).clustering(signal)
+          const peers = inTouchBy(shown.peers, node.name, cluster.target)
+          // A lost peer is a failure, whatever the page says about the database.
+          const read = Object.values(peers).every(Boolean) ? ifChecked : attemptToRead
+          const database = read(() => shown.database)
+          return { peers, database: typeof database === 'string' ? database : undefined }
         },
       ],
     },
@@ -86,8 +82,9 @@ export async function expectGreen(
       const said = Object.entries(peers).map(([peer, inTouch]) => `${peer} ${inTouch ? 'is' : 'is not'} connected`)
       // A peer need not list itself.
       return {
-        satisfied: said.length >= nodes.length - 1 && Object.values(peers).every(Boolean) && database === 'Active',
-        observed: `${said.join(', ')}; the database is ${database}`,
+        satisfied:
+          said.length >= nodes.length - 1 && Object.values(peers).every(Boolean) && (database ?? 'Active') === 'Active',
+        observed: `${said.join(', ')}; the database is ${database ?? 'not read'}`,
       }
     },
   })
@@ -152,10 +149,14 @@ export async function expectModeEverywhere(
     surfaces: {
       page: [
         'clustering-page',
-        async (node, signal) => (await expressway.pagesOf(node).clusteringFields([modeField], signal))[modeField],
+        async (node, signal) =>
+          knownWord((await expressway.pagesOf(node).clusteringFields([modeField], signal))[modeField] ?? '', [
+            'Permissive',
+            'Enforce',
+          ]),
       ],
     },
-    judge: seen => ({ satisfied: seen === mode, observed: seen ?? 'no mode' }),
+    judge: seen => ({ satisfied: seen === mode, observed: seen }),
   })
 }
 
@@ -211,7 +212,11 @@ export async function expectCertificate(
   )
 }
 
+/** If the state is the wanted one, the words after it are only wording, unless they give an address. */
 function matched(seen: string | undefined, wanted: RegExp) {
+  const [state] = /^\w+/.exec(seen ?? '') ?? []
+  if (seen && state && !wanted.test(seen) && wanted.source.startsWith(`^${state}`) && resolvedIn(seen) === undefined)
+    throw new Unreadable(`the page shows ${JSON.stringify(seen)}, without the details that are expected`)
   return { value: seen, satisfied: wanted.test(seen ?? ''), observed: seen ?? 'nothing' }
 }
 

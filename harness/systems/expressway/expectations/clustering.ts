@@ -9,6 +9,7 @@ import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { Expressway } from './expectations.ts'
 import { changeClustering, type ClusteringFields } from '../faults/change-clustering.ts'
 import { restarted } from '../faults/restarted.ts'
+import { clusterSettingsOn } from '../access/settings.ts'
 
 /** The field values that turn on TLS verification between the peers. */
 export const enforce: ClusteringFields = { 'TLS verification mode': 'Enforce' }
@@ -41,6 +42,9 @@ async function saveOnEach(
 
 /** Saves fields on System > Clustering. Unlike `changeClustering`, it is not a fault and is never undone. */
 export async function save(expressway: Expressway, node: ClusterNode, fields: ClusteringFields): Promise<void> {
+  const { doubt } = expressway.story
+  // Clearing all addresses schedules a factory reset.
+  if (doubt && Object.values(fields).every(value => value === '')) throw doubt
   const said = Object.entries(fields).map(([label, value]) => `${label} = ${value}`)
   await expressway.story.step(
     message('fault.save-on-system-clustering', 'save on System > Clustering of {node}: {fields}', {
@@ -90,7 +94,7 @@ export async function removePeer(expressway: Expressway, nodes: ClusterNode[], p
     const addresses = await expressway.addresses(node)
     const number = addresses.findIndex(each => each === address) + 1
     if (number === 0) continue
-    const primary = Number((await expressway.pagesOf(node).clusteringFields([field], expressway.story.signal))[field])
+    const { primary } = await clusterSettingsOn(expressway.console, node, expressway.story.signal)
     await save(expressway, node, {
       ...addressFields([...addresses.slice(number), ''], number),
       ...(primary > number ? { [field]: String(primary - 1) } : {}),

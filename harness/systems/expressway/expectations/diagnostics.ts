@@ -6,6 +6,7 @@ import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { Expressway } from './expectations.ts'
 import { loggingPage } from '../faults/diagnostic-logging.ts'
 import type { FileToSend } from '../access/pages.ts'
+import { Unreadable } from '../../../unreadable.ts'
 
 const snapshotPage = ['Maintenance', 'Diagnostics', 'System snapshot']
 /** The magic numbers of a pcap file in both byte orders, and the offset of its first packet's length. */
@@ -67,8 +68,12 @@ async function downloaded(
   signal: AbortSignal,
 ): Promise<FileToSend> {
   const pages = expressway.pagesOf(node)
-  if (!(await pages.offers(page, button, signal))) throw new Error(`the page has no button ${button} yet`)
-  return pages.download(page, [], button, signal)
+  if (await pages.offers(page, button, signal)) return pages.download(page, [], button, signal)
+  const why = `the page has no button ${button} yet`
+  // Only a twin is known to use the documented label.
+  throw expressway.cluster.target.twin
+    ? new Error(why)
+    : new Unreadable(`${why}. If it has another name, set \`labels\`.`)
 }
 
 function hasPackets(archive: Buffer): boolean {

@@ -11,7 +11,7 @@ import { timeoutsFor, type Timeouts } from '../limits.ts'
 import { observeWhetherAway, type ExpresswayConsole } from '../access/console.ts'
 import type { PeerPages } from '../access/pages.ts'
 import { nodeAt } from '../peers.ts'
-import { allow, deny, peerAddresses, primaryOf } from '../access/settings.ts'
+import { allow, clusterSettingsOn, deny, primaryOf } from '../access/settings.ts'
 import type { ExpresswayTarget } from '../target.ts'
 import { certificateOf } from '../access/api.ts'
 import { pollInterval, type Nodes, type BySome, type Shown, bySurface, all } from './surfaces.ts'
@@ -89,18 +89,16 @@ export class Expressway {
 
   /** The peer's number on System > Clustering, starting at 1. */
   async numberOf(node: ClusterNode): Promise<number> {
-    const settings = await this.console.settings(node, 'Alternates', this.story.signal)
-    const found = peerAddresses(settings).find(({ address }) => nodeAt(address, this.cluster.target) === node.name)
+    const { peers } = await clusterSettingsOn(this.console, node, this.story.signal)
+    const found = peers.find(({ address }) => nodeAt(address, this.cluster.target) === node.name)
     if (!found) throw new Error(`${node} is not in its own peer list`)
     return found.number
   }
 
   /** The peer list of `node`, in order. */
   async addresses(node: ClusterNode): Promise<string[]> {
-    const settings = await this.console.settings(node, 'Alternates', this.story.signal)
-    return peerAddresses(settings)
-      .toSorted((a, b) => a.number - b.number)
-      .map(({ address }) => address)
+    const { peers } = await clusterSettingsOn(this.console, node, this.story.signal)
+    return peers.toSorted((a, b) => a.number - b.number).map(({ address }) => address)
   }
 
   /** Waits for a rebooting peer to go down and to come back. */

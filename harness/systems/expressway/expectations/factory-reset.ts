@@ -11,8 +11,11 @@ import type { ExpectOptions } from '../../shared/expectations.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import type { Expressway } from './expectations.ts'
 import type { XStatus } from '../parse/xstatus.ts'
-import { deniedOn, peerAddresses } from '../access/settings.ts'
+import { clusterSettingsOn, deniedOn } from '../access/settings.ts'
 import { systemUnit } from '../access/system-unit.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import { isBefore } from '../facts/machine.ts'
+import { blocksIn, plain, valuesCalled } from '../parse/wording.ts'
 
 /** The log lines that are expected when a peer does a factory reset. */
 export const factoryResetLines: ExpectedLine[] = [
@@ -50,8 +53,7 @@ export async function beforeReset(expressway: Expressway, node: ClusterNode): Pr
 
 /** Whether a factory reset of this version keeps the certificates. An unknown version counts as a current one. */
 export function keepsCertificates(version = ''): boolean {
-  const [major, minor = 0] = (/\d+(?:\.\d+)*/.exec(version)?.[0] ?? '').split('.').map(Number)
-  return major !== undefined && major > 0 && (major < 12 || (major === 12 && minor < 6))
+  return isBefore(version, 12, 6) ?? false
 }
 
 /** Expects the web UI to announce a factory reset at the next restart, or not to if `isThere` is false. */
@@ -60,7 +62,8 @@ export async function expectAnnounced(
   node: ClusterNode,
   { isThere, ...options }: ExpectOptions & { isThere: boolean },
 ): Promise<void> {
-  // Cisco's document mentions the banner but not its wording.
+  const { target } = expressway.cluster
+  // Cisco's document mentions the banner but not its wording, so a real peer may use other words.
   const words = /factory[ -](?:reset|setting|default)/i
   await expressway.story.expect(message('step.what-pages-announce', 'what the web UI of {node} announces', { node }), {
     check: 'gui-as-documented',
@@ -71,6 +74,8 @@ export async function expectAnnounced(
     look: async signal => {
       const overview = await expressway.pagesOf(node).overview(signal)
       const found = words.test(overview)
+      if (isThere && !found && !target.twin)
+        throw new Unreadable('Status > Overview does not mention a factory reset', { isLeftOut: true })
       return { value: overview, satisfied: found === isThere, observed: found ? 'a factory reset' : 'none' }
     },
   })
@@ -140,21 +145,25 @@ export async function expectReset(
     every: '500ms',
     look: async signal => {
       if (hasRoot(cluster.target)) await expressway.enterAsRoot(node, 'true', signal)
-      const addresses = addressesIn(await console.status(node, 'NetworkInterface', signal))
+      const addresses = addressesIn(await console.statusOrNone(node, 'NetworkInterface', signal))
       const keys = await optionKeysOf(expressway, node, signal)
       const names = await namesOf(expressway, node, signal)
       const wrong = [
-        ...(peerAddresses(await console.settings(node, 'Alternates', signal)).length > 0 ? ['peer addresses'] : []),
+        ...((await clusterSettingsOn(console, node, signal)).peers.length > 0 ? ['peer addresses'] : []),
         ...((await deniedOn(console, node, signal)).some(({ name }) => name === change)
           ? [`the setting ${change}`]
           : []),
         ...(keys.join() === before.optionKeys.join() ? [] : [`the option keys ${keys.join(', ') || 'none'}`]),
-        ...(addresses.join() === node.address('public') ? [] : [`the addresses ${addresses.join(', ') || 'none'}`]),
+        ...(addresses.length === 0 || addresses.join() === node.address('public')
+          ? []
+          : [`the addresses ${addresses.join(', ')}`]),
         ...names.filter(name => before.names.includes(name)).map(name => `the name ${name}`),
         ...(set && (await console.settings(node, set.path, signal)).some(({ value }) => value === set.value)
           ? [`${set.path}: ${set.value}`]
           : []),
       ]
+      if (wrong.length === 0 && addresses.length === 0)
+        throw new Unreadable('`xStatus NetworkInterface` shows no IPv4 Address')
       const kept = `no peers, the address ${addresses.join()}, and the same ${keys.length} option keys`
       return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || kept }
     },
@@ -202,9 +211,5 @@ async function namesOf({ console }: Expressway, node: ClusterNode, signal: Abort
 
 /** IPv4 addresses of the network cards in `xStatus NetworkInterface`. */
 function addressesIn(status: XStatus): string[] {
-  return Object.entries(status).flatMap(([name, value]) => {
-    if (typeof value === 'string') return []
-    const { Address: address } = value
-    return /^ipv4$/i.test(name) ? (typeof address === 'string' && address !== '' ? [address] : []) : addressesIn(value)
-  })
+  return blocksIn(status).flatMap(([name, block]) => (plain(name) === 'ipv4' ? valuesCalled(block, ['Address']) : []))
 }

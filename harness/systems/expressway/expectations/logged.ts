@@ -4,6 +4,7 @@ import type { ClusterNode } from '../../../cluster.ts'
 import { message, nested } from '../../../message.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { Expressway } from './expectations.ts'
+import { Unreadable } from '../../../unreadable.ts'
 
 /**
  * `event` is read on the console. The other two are files that need a root shell: `developer`, and `network`, of which
@@ -28,19 +29,23 @@ export async function logsFrom(expressway: Expressway, node: ClusterNode, log: L
   return { node, log, after: (await linesOf(expressway, node, log, story.signal)).at(-1) }
 }
 
-/** Expects log lines that match `lines` in this order. Other lines may come between them. */
+/**
+ * Expects log lines that match `lines` in this order. Other lines may come between them. With
+ * `mayBeReworded`, new lines that do not match are inconclusive, unless none has the id of the expected alarm.
+ */
 export async function expectLogged(
   expressway: Expressway,
   { node, log, after }: Logged,
   lines: RegExp[],
-  { what, ...options }: ExpectOptions & { what: string },
+  { what, mayBeReworded = false, ...options }: ExpectOptions & { what: string; mayBeReworded?: boolean },
 ): Promise<void> {
   let seen: string[] = []
+  const leftOut = expressway.cluster.target.unwatched?.[`${log}-log`]
   await expressway.story.expect(
     message('step.log-reports', 'the {log} log of {node} shows {what}', { log, node, what: nested(what) }),
     {
       check: 'console-as-documented',
-      ...(log === 'event' ? { needs: ['event-log'] } : {}),
+      ...(log === 'event' ? { needs: ['event-log'] } : leftOut !== undefined && { unreadable: leftOut }),
       expected: lines.map(({ source }) => source).join(' … '),
       ...options,
       every: '500ms',
@@ -48,6 +53,11 @@ export async function expectLogged(
         const all = await linesOf(expressway, node, log, signal)
         seen = all.slice(after === undefined ? 0 : all.lastIndexOf(after) + 1)
         const missing = firstMissing(seen, lines)
+        if (missing && mayBeReworded && !isAbsent(missing, seen, all))
+          throw new Unreadable(
+            `none of ${seen.length} new lines matches ${missing.source}. ` +
+              `If your version words it differently, list ${log}-log under \`notChecked\`.`,
+          )
         return {
           value: seen,
           satisfied: missing === undefined,
@@ -57,6 +67,12 @@ export async function expectLogged(
       evidence: async () => [expressway.story.keepText(`the ${log} log of ${node}`, seen.join('\n'))],
     },
   )
+}
+
+/** Whether a readable log lacks the line in any wording. */
+export function isAbsent(line: RegExp, seen: string[], all: string[]): boolean {
+  const id = /Id="(\d{5})"/.exec(line.source)?.[1]
+  return all.length > 0 && !seen.some(text => id === undefined || text.includes(id))
 }
 
 /** The first pattern that has no match after the matches of the patterns before it. */

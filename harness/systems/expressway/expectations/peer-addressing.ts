@@ -7,6 +7,7 @@ import type { Expressway } from './expectations.ts'
 import { developerLines } from './logged.ts'
 import { nodeAt, resolvedIn } from '../peers.ts'
 import { systemUnit } from '../access/system-unit.ts'
+import { wordIn } from '../parse/wording.ts'
 
 /** Expects the addressing that Cisco's document describes for the cluster's kind of peers and its IP version. */
 export async function expectAddressing(expressway: Expressway): Promise<void> {
@@ -92,7 +93,7 @@ async function onlyCardOf(
   const settings = await expressway.console.settings(node, 'Ethernet', signal)
   const setting = (name: string): string | undefined =>
     settings.find(({ path }) => path.join(' ') === `Ethernet 1 IP V4 ${name}`)?.value
-  const hasNat = setting('StaticNAT Mode') === 'On'
+  const hasNat = wordIn(setting('StaticNAT Mode') ?? '', ['On']) !== undefined
   const address = setting(hasNat ? 'StaticNAT Address' : 'Address')
   if (!address) return { unreadable: `\`xConfiguration Ethernet\` on ${node} shows no IPv4 address` }
   return privateAddresses.check(address) ? { inapplicable: `${node} has no public address` } : { address, hasNat }
@@ -121,7 +122,11 @@ async function linksOf(expressway: Expressway, signal: AbortSignal): Promise<Lin
   const links: Link[] = []
   for (const from of expressway.cluster.nodes) {
     const { peers, values } = await expressway.pagesOf(from).clusteringLayout(signal, [versionField, mappingField])
-    const common = { from, version: values[versionField], isMapped: values[mappingField] === 'On' }
+    const common = {
+      from,
+      version: wordIn(values[versionField] ?? '', ['IPv4', 'IPv6']),
+      isMapped: wordIn(values[mappingField] ?? 'Off', ['Off']) === undefined,
+    }
     for (const [listed, state] of Object.entries(peers))
       if (!state.startsWith('This system'))
         links.push({ ...common, listed, state, address: resolvedIn(state) ?? listed })

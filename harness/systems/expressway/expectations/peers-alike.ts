@@ -6,6 +6,7 @@ import type { Expressway } from './expectations.ts'
 import type { XStatus } from '../parse/xstatus.ts'
 import { listsIn } from '../readings/console.ts'
 import { systemUnit } from '../access/system-unit.ts'
+import { blocksIn, isBlank, plain, valuesCalled } from '../parse/wording.ts'
 
 /** Expects all peers to share their options, zones, search rules, FindMe settings and bandwidth usage. */
 export async function expectPeersAlike(expressway: Expressway, primary: ClusterNode): Promise<void> {
@@ -44,24 +45,33 @@ export async function expectPeersAlike(expressway: Expressway, primary: ClusterN
 /** The licences that Cisco's document lets differ between peers. */
 const licences = /traversal calls?|rich media|\broom\b|\bdesktop\b/i
 
-/** A key is issued for one serial number, so peers are compared by the descriptions of their keys. */
+/**
+ * A key is issued for one serial number, so peers are compared by the descriptions of their keys. Since X14.2, licences
+ * come only from Smart Licensing, and equal keys say nothing about them.
+ */
 async function findOptions({ cluster, console }: Expressway, signal: AbortSignal): Promise<Finding> {
   if (cluster.target.twin) return { inapplicable: 'a twin’s option keys enable nothing' }
   const peers = await Promise.all(
     cluster.nodes.map(async node => {
-      const keys = blocksWith('Key', await console.statusOrNone(node, 'Options', signal)).filter(({ Key }) => Key)
-      return { node, options: keys.map(({ Description }) => Description ?? '') }
+      const status = await console.statusOrNone(node, 'Options', signal)
+      const keys = blocksIn(status).flatMap(([, block]) => (valuesCalled(block, ['Key']).length > 0 ? [block] : []))
+      const options = keys.map(key => valuesCalled(key, ['Description'])[0] ?? '')
+      return { node, options: options.length === 0 && !isBlank(status) ? [''] : options }
     }),
   )
   const all = new Set(peers.flatMap(({ options }) => options))
   if (all.size === 0) return { inapplicable: 'no peer has an option key' }
   if (all.has('')) return { unreadable: '`xStatus Options` does not describe every key' }
   const common = [...all].filter(option => !licences.test(option))
+  const unshared = common.filter(option => peers.some(({ options }) => !options.includes(option)))
+  // Licences come in quantities.
+  if (unshared.length > 0 && unshared.every(option => /^\d+\s/.test(option)))
+    return { unreadable: `the peers differ in ${unshared.join(', ')}, which may be licences` }
   return unless(
     peers.flatMap(({ node, options }) =>
       common.filter(option => !options.includes(option)).map(option => `${node} lacks ${option}`),
     ),
-    common.join(', ') || 'only licences',
+    common.join(', ') || 'only keys for licences, which are not compared',
   )
 }
 
@@ -110,7 +120,8 @@ async function findBandwidth(expressway: Expressway, signal: AbortSignal): Promi
   const peers = await Promise.all(
     cluster.nodes.map(async node => ({ node, zones: usageIn(await console.statusOrNone(node, 'Zones', signal)) })),
   )
-  if (peers.some(({ zones }) => zones.length === 0)) return { unreadable: '`xStatus Zones` shows no bandwidth' }
+  if (peers.some(({ zones }) => zones.length === 0 || zones.some(({ local, all }) => Number.isNaN(local + all))))
+    return { unreadable: '`xStatus Zones` shows no bandwidth' }
   const used = peers.flatMap(({ node, zones }) => zones.filter(({ local }) => local > 0).map(zone => ({ node, zone })))
   if (used.length === 0) return { unreadable: 'no call uses bandwidth (with `sip`, Haywire places calls)' }
   return unless(
@@ -126,17 +137,10 @@ async function findBandwidth(expressway: Expressway, signal: AbortSignal): Promi
 
 /** The names are those of a published /status.xml of X8.11. */
 function usageIn(status: XStatus): { name: string; local: number; all: number }[] {
-  return Object.entries(status).flatMap(([name, block]) => {
-    if (typeof block === 'string') return []
-    if (typeof block.Bandwidth !== 'object') return usageIn(block)
-    const { LocalUsage, ClusterUsage } = block.Bandwidth
-    const zone = typeof block.Name === 'string' ? block.Name : name
-    return { name: zone, local: Number(LocalUsage), all: Number(ClusterUsage) }
+  return blocksIn(status).flatMap(([name, zone]) => {
+    const [, bandwidth] = Object.entries(zone).find(([part]) => plain(part) === 'bandwidth') ?? []
+    if (typeof bandwidth !== 'object') return []
+    const usage = (label: string): number => Number(valuesCalled(bandwidth, [label])[0])
+    return { name: valuesCalled(zone, ['Name'])[0] ?? name, local: usage('LocalUsage'), all: usage('ClusterUsage') }
   })
-}
-
-/** The values of each block that has a value of this name. */
-function blocksWith(name: string, status: XStatus): Record<string, string | undefined>[] {
-  if (typeof status[name] === 'string') return [status as Record<string, string>]
-  return Object.values(status).flatMap(block => (typeof block === 'string' ? [] : blocksWith(name, block)))
 }

@@ -27,7 +27,7 @@ export async function expectChanges(
     page: [
       'deny-list-by-page',
       async (node, signal) => {
-        const denied = await parts.pagesOf(node.name).denied(signal)
+        const denied = await parts.pagesOf(node.name).denied(signal, names)
         markTexts(names)
         return names.filter(name => denied.includes(name))
       },

@@ -36,6 +36,7 @@ export async function expectReplicationCycle(
     ],
     {
       what: message('step.each-copy', 'a complete replication cycle'),
+      mayBeReworded: true,
       rows,
       within: `${2 * milliseconds(expressway.timeouts.copy)}ms`,
     },

@@ -3,6 +3,9 @@ import { message } from '../../../message.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { Expressway } from './expectations.ts'
 import type { Nodes } from './surfaces.ts'
+import { knownWord } from '../parse/wording.ts'
+
+const switches = ['On', 'Off']
 
 /** Expects the setting at `path` to have `value` on each of `nodes`. */
 export function expectSetting(
@@ -20,7 +23,14 @@ export function expectSetting(
     within: timeouts.copy,
     ...options,
     surfaces: {
-      console: ['settings', async (node, signal) => (await console.settings(node, path, signal))[0]?.value ?? ''],
+      console: [
+        'settings',
+        async (node, signal) => {
+          const [setting] = await console.settings(node, path, signal)
+          const seen = setting?.value ?? ''
+          return seen !== '' && switches.includes(value) ? knownWord(seen, switches) : seen
+        },
+      ],
     },
     judge: seen => ({ satisfied: seen === value, observed: seen || 'none' }),
   })

@@ -37,7 +37,10 @@ async function expectUpgraded(
 ): Promise<void> {
   const { cluster, story, timeouts } = expressway
   const { file = '', version = '' } = cluster.target.upgrade ?? {}
+  // An upgrade cannot be undone, so it needs a state that was understood.
+  if (story.doubt) throw story.doubt
   await haveOptionKey(expressway, node)
+  await systemUnit(expressway, node, 'Version', story.signal)
   const before = await ownSettings(expressway, node, story.signal)
   await install({ file, version })
   // The reboot has ended the browser session.
@@ -50,7 +53,7 @@ async function expectUpgraded(
     every: '500ms',
     look: async signal => {
       const found = await systemUnit(expressway, node, 'Version', signal)
-      return { value: found, satisfied: found === version, observed: found ?? 'none' }
+      return { value: found, satisfied: found?.toLowerCase() === version.toLowerCase(), observed: found ?? 'none' }
     },
   })
   await story.expect(message('step.own-settings', 'the per-peer settings of {node}', { node }), {

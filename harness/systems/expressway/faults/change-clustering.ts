@@ -44,6 +44,8 @@ export const changeClusteringKind: FaultKind<ChangeClustering> = {
   }),
 
   async prepare({ fields }, node, context) {
+    // After the heal, only an alarm tells whether the peer needs a restart.
+    await new ExpresswayConsole(context.access).alarms(node, context.signal)
     return { fields, before: await valuesOf(fields, node, context) }
   },
 
@@ -76,7 +78,7 @@ export const changeClusteringKind: FaultKind<ChangeClustering> = {
 
 async function areThere(fields: ClusteringFields, node: string, context: FaultContext): Promise<Proof> {
   const found = await valuesOf(fields, node, context)
-  const others = Object.keys(fields).filter(label => found[label] !== fields[label])
+  const others = Object.keys(fields).filter(label => found[label]?.toLowerCase() !== fields[label]?.toLowerCase())
   return others.length === 0
     ? { proven: true, evidence: `the page of ${node} shows the saved values` }
     : { proven: false, why: `the page of ${node} shows ${others.map(each => `${each} = ${found[each]}`).join(', ')}` }

@@ -51,6 +51,8 @@ export const replaceCertificateKind: FaultKind<ReplaceCertificate> = {
 
   async prepare(parameters, node, { access, signal }) {
     await expectOwnCertificate(access.target as ExpresswayTarget, node, signal)
+    // Only an alarm proves an upload.
+    await new ExpresswayConsole(access).alarms(node, signal)
     return parameters
   },
 

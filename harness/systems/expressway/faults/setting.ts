@@ -4,6 +4,7 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { faultStep, takes } from '../../../fault-step.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import { ExpresswayConsole } from '../access/console.ts'
+import { wordIn } from '../parse/wording.ts'
 
 interface Set {
   /** `H323 Mode` */
@@ -67,7 +68,9 @@ function typed(path: string, value: string): string {
 async function is(path: string, value: string, node: string, context: FaultContext): Promise<Proof> {
   const found = await valueOf(path, node, context)
   const said = `${path} is ${found} on ${node}`
-  return found === value ? { proven: true, evidence: said } : { proven: false, why: said }
+  return found === value || wordIn(found, ['On', 'Off']) === value
+    ? { proven: true, evidence: said }
+    : { proven: false, why: said }
 }
 
 async function valueOf(path: string, node: string, { access, signal }: FaultContext): Promise<string> {

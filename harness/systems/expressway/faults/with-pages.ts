@@ -29,7 +29,7 @@ export async function withPages<T>(
   clearTimeout(own.closing)
   const target = access.target as ExpresswayTarget
   const key = `${target.name} ${node}`
-  const pages = own.pages.get(key) ?? new PeerPages(target, node, own.browser, timeoutFactor)
+  const pages = own.pages.get(key) ?? new PeerPages(target, node, own.browser, timeoutFactor, { access })
   own.pages.set(key, pages)
   own.users += 1
   try {

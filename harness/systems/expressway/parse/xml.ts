@@ -1,6 +1,9 @@
 // Reads the documents of a peer's XML API: alarms, settings and errors.
 import { createRequire } from 'node:module'
 import type * as FastXml from 'fast-xml-parser'
+import { Unreadable } from '../../../unreadable.ts'
+import { alarmsIn } from './alarm-list.ts'
+import type { XStatus } from './xstatus.ts'
 
 interface XmlElement {
   /** in lower case, and without its namespace */
@@ -9,6 +12,7 @@ interface XmlElement {
   item: string | undefined
   /** without the text of its children */
   text: string
+  children: XmlElement[]
 }
 
 /** The parser's output: an element's name with its children, and its attributes under `:@`. */
@@ -17,16 +21,35 @@ type ParsedNode = Record<string, ParsedNode[]> & { '#text'?: string; ':@'?: { '@
 /** Parsing blocks this thread. A deny list of thousands of entries is far shorter. */
 const maxCharacters = 8_000_000
 
-/** The alarm ids in the XML of `/Status/Alarm`. Throws if it lists alarms without an id. */
+/**
+ * The ids of the alarms in the XML of `/Status/Alarm` or `/Status/Warnings`. Throws `Unreadable` if it has neither
+ * element, or lists an alarm without an id.
+ */
 export function alarmsInXml(xml: string): string[] {
+  const lists = alarmListsIn(xml)
+  if (lists.length === 0) throw new Unreadable('it has neither Alarm nor Warnings')
+  return alarmsIn(statusOf(lists))
+}
+
+export function hasAlarmList(xml: string): boolean {
+  return alarmListsIn(xml).length > 0
+}
+
+function alarmListsIn(xml: string): XmlElement[] {
   const elements = elementsOf(xml)
-  const ids = elements.flatMap(({ name, item = '', text }) => {
-    if (name === 'alarm') return /^\d{5}$/.test(item) ? item : []
-    return ['id', 'alarmid'].includes(name) && /^\S+$/.test(text) ? text : []
-  })
-  if (ids.length === 0 && elements.some(({ text }) => text !== ''))
-    throw new Error(`expected an ID for each alarm; got ${xml.slice(0, 200)}`)
-  return [...new Set(ids)].sort()
+  const alarms = elements.filter(({ name }) => name === 'alarm')
+  return alarms.length > 0 ? alarms : elements.filter(({ name }) => name === 'warnings')
+}
+
+/** The elements as the console would print them. An alarm's id may be its `item`. */
+function statusOf(elements: XmlElement[]): XStatus {
+  return Object.fromEntries(
+    elements.map(({ name, item = '', text, children }, index) => {
+      if (children.length === 0 && !['alarm', 'warnings'].includes(name)) return [name, text]
+      const isId = name === 'alarm' && /^\d{5}$/.test(item)
+      return [isId ? item : `${name} ${index + 1}`, { ...statusOf(children), ...(text !== '' && { text }) }]
+    }),
+  )
 }
 
 /** The number of the configuration primary in the XML of `/Configuration/Alternates`. */
@@ -74,18 +97,22 @@ function elementsOf(xml: string): XmlElement[] {
     htmlEntities: true,
   })
   try {
-    return flattened(parser.parse(xml.trim(), true) as ParsedNode[])
+    return flattened(treeOf(parser.parse(xml.trim(), true) as ParsedNode[]))
   } catch (cause) {
     const why = (cause as Error).message.replace(/\.?:\d+:\w+$/, '').replaceAll(/\s+/g, ' ')
     throw new Error(`expected well-formed XML (${why.slice(0, 200)}); got ${xml.slice(0, 200) || 'nothing'}`, { cause })
   }
 }
 
-function flattened(nodes: ParsedNode[]): XmlElement[] {
+function flattened(elements: XmlElement[]): XmlElement[] {
+  return elements.flatMap(element => [element, ...flattened(element.children)])
+}
+
+function treeOf(nodes: ParsedNode[]): XmlElement[] {
   return nodes.flatMap(({ ':@': attributes, '#text': _, ...element }) =>
     Object.entries(element).flatMap(([name, children]) => {
       const text = children.map(child => child['#text'] ?? '').join('')
-      return [{ name: name.toLowerCase(), item: attributes?.['@_item'], text: text.trim() }, ...flattened(children)]
+      return { name: name.toLowerCase(), item: attributes?.['@_item'], text: text.trim(), children: treeOf(children) }
     }),
   )
 }

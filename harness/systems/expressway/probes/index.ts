@@ -19,8 +19,8 @@ export function slowProbes(target: ExpresswayTarget): SlowProbe<ExpresswayTarget
       probe: 'page',
       node: name,
       awaited: true,
-      start: ({ browser, looking: sampling }) => {
-        const pages = new PeerPages(target, name, browser, 1, { usesBookmarks: true })
+      start: ({ access, browser, looking: sampling }) => {
+        const pages = new PeerPages(target, name, browser, 1, { usesBookmarks: true, access })
         watchPages(name, target, { pages, turn: { is, of } }, sampling)
       },
     },

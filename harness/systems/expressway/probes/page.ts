@@ -4,7 +4,9 @@ import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import type { PeerPages } from '../access/pages.ts'
 import { inTouchBy } from '../peers.ts'
 import type { ExpresswayTarget } from '../target.ts'
-import type { ConsoleSample } from './console.ts'
+import { deferred, recorded, type ConsoleSample } from './console.ts'
+import { attemptToRead, partlyReadable, Unreadable } from '../../../unreadable.ts'
+import { ApiRefused } from '../access/api.ts'
 
 /** A console sample, plus whether the page shows the cluster database as active. */
 export interface PageSample extends ConsoleSample {
@@ -33,10 +35,12 @@ export function watchPages(
   { pages, turn }: { pages: PeerPages; turn: { is: number; of: number } },
   sampling: Sampling,
 ): void {
-  const sample = async (signal: AbortSignal): Promise<WatchedPage> => ({
-    ...(await samplePage(pages, node, target, signal).catch(notTheProduct)),
-    cluster: await pages.clusterDigest(signal),
-  })
+  const sample = async (signal: AbortSignal): Promise<ConsoleSample & Partial<WatchedPage>> => {
+    const seen = await samplePage(pages, node, target, signal).catch(notTheProduct)
+    const database = attemptToRead(() => seen.database)
+    const cluster = await pages.clusterDigest(signal).catch(unlessRefused)
+    return { ...recorded(seen), ...(!(database instanceof Unreadable) && { database }), ...(cluster && { cluster }) }
+  }
   const period = Math.max(periodMs, turn.of * periodForEachMs)
   setTimeout(
     () => sampleEvery(period, { probe: 'page', node }, sample, sampling, whileFailingMs),
@@ -44,18 +48,24 @@ export function watchPages(
   ).unref()
 }
 
+/** A part that is unreadable or not checked throws `Unreadable` when it is used. */
 export async function samplePage(
   pages: PeerPages,
   node: string,
   target: ExpresswayTarget,
   signal: AbortSignal,
 ): Promise<PageSample> {
-  const { peers, database } = await pages.clustering(signal)
-  return {
-    alarms: await pages.alarms(signal),
-    peers: inTouchBy(peers, node, target),
-    database: database === 'Active',
-  }
+  const shown = await pages.clustering(signal)
+  return partlyReadable({
+    alarms: await deferred(pages.alarms(signal)),
+    peers: () => inTouchBy(shown.peers, node, target),
+    database: () => shown.database === 'Active',
+  })
+}
+
+/** The pages can be judged without the API. */
+function unlessRefused(error: unknown): undefined {
+  if (!(error instanceof ApiRefused)) throw error
 }
 
 /** Labels a browser failure, so that it is not mistaken for an outage of the product. */

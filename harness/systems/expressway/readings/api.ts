@@ -1,7 +1,7 @@
 // What Haywire reads from a peer's XML and REST APIs.
 import { deniedLocation } from '../access/settings.ts'
-import { alarmsInXml, deniedInXml, primaryInXml } from '../parse/xml.ts'
-import { busyPeersByRest, clusterDigest, peersByRest, xmlAt } from '../access/api.ts'
+import { deniedInXml } from '../parse/xml.ts'
+import { alarmsByXml, busyPeersByRest, clusterDigest, peersByRest, primaryByXml, xmlAt } from '../access/api.ts'
 import type { Kind } from './kind.ts'
 import { busyResult, likeTheConsole, oneFact, alarmsResult } from './results.ts'
 
@@ -11,19 +11,14 @@ export const apiReadings = {
   'alarms-by-xml': {
     called: 'the alarms as XML',
     source: xml,
-    read: async ({ node, target, signal }) =>
-      alarmsResult(alarmsInXml(await xmlAt('/Status/Alarm', node, target, signal))),
+    read: async ({ node, access, signal }) => alarmsResult(await alarmsByXml(node, access, signal)),
   },
   'cluster-settings-by-xml': {
     called: 'the cluster settings as XML',
     source: xml,
     sameDuringLoss: true,
-    async read({ node, target, signal }) {
-      const text = await xmlAt('/Configuration/Alternates', node, target, signal)
-      const number = primaryInXml(text)
-      if (number === undefined) throw new Error('it does not say which peer is the configuration primary')
-      return oneFact('primary', `peer ${number} is the configuration primary`)
-    },
+    read: async ({ node, access, signal }) =>
+      oneFact('primary', `peer ${await primaryByXml(node, access, signal)} is the configuration primary`),
   },
   'deny-list-by-xml': {
     called: 'the registration deny list as XML',

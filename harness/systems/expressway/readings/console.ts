@@ -2,9 +2,13 @@
 import { readClock } from '../../shared/service-clock.ts'
 import { reportedCapacity } from '../access/reported-capacity.ts'
 import { inTouchBy, nodeAt, peersIn } from '../peers.ts'
-import { deniedOn, peerAddresses, primaryNumber } from '../access/settings.ts'
+import { clusterSettingsOn, deniedOn, primaryAddress } from '../access/settings.ts'
 import type { Kind } from './kind.ts'
 import { oneFact, alarmsResult, listResult, peersResult } from './results.ts'
+import { attemptToRead, Unreadable, unreadableIn } from '../../../unreadable.ts'
+import { softwareVersion } from '../facts/machine.ts'
+import { blocksIn, plain, valuesBelow } from '../parse/wording.ts'
+import { stateIn } from '../facts/peer-states.ts'
 
 const console = 'Administrator Guide X15.0, Reference Material, Command Reference'
 
@@ -15,8 +19,7 @@ export const consoleReadings = {
     sameDuringLoss: true,
     async read({ node, console, target, signal }) {
       const settings = await console.settings(node, 'Alternates', signal)
-      const number = primaryNumber(settings)
-      const address = peerAddresses(settings).find(peer => peer.number === number)?.address
+      const address = primaryAddress(await clusterSettingsOn(console, node, signal))
       const primary = address === undefined ? undefined : nodeAt(address, target)
       return {
         told: `${primary ?? address} is the configuration primary`,
@@ -69,7 +72,7 @@ export const consoleReadings = {
       const lines = (await console.enter(node, 'eventlog 5', signal)).split(/\r?\n/)
       const records = lines.filter(line => /^\d{4}-\d\d-\d\dT\S+ \S+ .*="/.test(line))
       if (records.length === 0)
-        throw new Error(
+        throw new Unreadable(
           `expected records with a time, a host and NAME="VALUE"; got ${JSON.stringify(lines.join(' ').slice(0, 120))}`,
         )
       return { told: `${records.length} records` }
@@ -80,17 +83,23 @@ export const consoleReadings = {
     source: console,
     sameDuringLoss: true,
     async read({ node, console, signal }) {
-      const { SystemUnit: unit = {} } = await console.status(node, 'SystemUnit', signal)
+      const [unit = {}] = Object.values(await console.status(node, 'SystemUnit', signal))
+      const read = await console.facts(node, 'xStatus SystemUnit', { softwareVersion }, signal)
+      const version = attemptToRead(() => read.softwareVersion)
       const facts = leavesOf(unit)
-      const version = facts['Software Version']
-      return { told: version ?? 'no version', version, facts }
+      return version instanceof Unreadable
+        ? { told: 'no version', facts, unreadable: [version] }
+        : { told: version, version, facts }
     },
   },
   capacity: {
     called: 'the cluster capacity that the peer reports (`xStatus Hardware`)',
     source: 'none: no document says where a peer reports it',
     async read({ node, console, signal }) {
-      const { platform, registrations, calls } = await reportedCapacity(console, node, signal)
+      const reported = await reportedCapacity(console, node, signal)
+      const unreadable = unreadableIn(reported)
+      if (unreadable.length > 0) return { told: '', unreadable }
+      const { platform, registrations, calls } = reported
       return oneFact('capacity', `${platform}: ${registrations} registrations, ${calls} calls`)
     },
   },
@@ -98,14 +107,16 @@ export const consoleReadings = {
     called: 'the cluster status (`xStatus Cluster`)',
     source: console,
     async read({ node, console, target, signal }) {
-      const peers = inTouchBy(peersIn(await console.statusOrNone(node, 'Cluster', signal)), node, target)
-      const { differs: _, ...result } = peersResult(peers, node, target)
-      return result
+      const states = peersIn(await console.statusOrNone(node, 'Cluster', signal), console.words)
+      const { differs: _, ...result } = peersResult(inTouchBy(states, node, target), node, target)
+      // An unknown word for a state is compared as it is, and shows no peer as connected or lost.
+      const isKnown = !(attemptToRead(() => Object.values(states).map(stateIn)) instanceof Unreadable)
+      return isKnown ? result : { told: Object.values(states).join(', '), facts: states }
     },
   },
-  options: statusOf('Options', 'the option keys', /(Key|Description)$/),
-  'network-interfaces': statusOf('NetworkInterface', 'the network interfaces', /IPv4.*(Address|Mask)$/),
-  zones: statusOf('Zones', 'the zones', /Name$/),
+  options: statusOf('Options', 'the option keys', /(Key|Description)$/i),
+  'network-interfaces': statusOf('NetworkInterface', 'the network interfaces', /IPv4.*(Address|Mask)$/i),
+  zones: statusOf('Zones', 'the zones', /Name$/i),
   'calls-by-console': countedIn('Calls'),
   'registrations-by-console': countedIn('Registrations'),
   'time-by-console': {
@@ -114,8 +125,8 @@ export const consoleReadings = {
     read: ({ node, console, signal }) =>
       readClock(async () => {
         const time =
-          leavesOf(await console.statusOrNone(node, 'Time', signal))['Time SystemTime'] ??
-          leavesOf(await console.status(node, 'SystemUnit', signal))['SystemUnit SystemTime']
+          valuesBelow(await console.statusOrNone(node, 'Time', signal), 'SystemTime')[0] ??
+          valuesBelow(await console.status(node, 'SystemUnit', signal), 'SystemTime')[0]
         return time && `${time.slice(0, 19)} GMT`
       }),
   },
@@ -140,14 +151,16 @@ function countedIn(element: 'Calls' | 'Registrations'): Kind {
     called: `\`xStatus ${element}\` and its counter in \`xStatus ResourceUsage\``,
     source: console,
     async read({ node, console, signal }) {
-      const current = new RegExp(`^ResourceUsage ${element} ((Non)?Traversal )?Current$`)
+      const current = new RegExp(`^ResourceUsage ${element} ((Non)?Traversal )?Current$`, 'i')
       const count = async (): Promise<number> =>
         Object.entries(leavesOf(await console.status(node, 'ResourceUsage', signal))).reduce(
           (sum, [name, value]) => sum + (current.test(name) ? Number(value) : 0),
           0,
         )
       const before = await count()
-      const listed = Object.keys((await console.statusOrNone(node, element, signal))[element] ?? {}).length
+      const listed = blocksIn(await console.statusOrNone(node, element, signal))
+        .flatMap(([name, list]) => (plain(name) === plain(element) ? Object.values(list) : []))
+        .filter(entry => typeof entry !== 'string').length
       const counted = Math.min(before, await count())
       const told = `${counted} counted, ${listed} listed`
       // Not every call is counted: the counter is for licences.

@@ -5,6 +5,8 @@ import { inTouchBy } from '../peers.ts'
 import { insteadOf, words } from '../labels.ts'
 import type { Kind } from './kind.ts'
 import { busyResult, likeTheConsole, oneFact, alarmsResult, listResult, peersResult } from './results.ts'
+import { attemptToRead, Unreadable, unreadableIn } from '../../../unreadable.ts'
+import type { ReadingResult } from '../../contract/reading.ts'
 
 export const pageReadings = {
   'overview-page': {
@@ -13,8 +15,8 @@ export const pageReadings = {
     sameDuringLoss: true,
     async read({ pages, signal }) {
       const text = await pages.overview(signal)
-      const version = /\bX\d+(?:\.\d+)+/.exec(text)?.[0]
-      if (version === undefined) throw new Error(`expected the software version; got ${text.slice(0, 120)}`)
+      const version = /\bX\d+(?:\.\d+)+/i.exec(text)?.[0]
+      if (version === undefined) throw new Unreadable(`expected the software version; got ${text.slice(0, 120)}`)
       return oneFact('version', version)
     },
   },
@@ -25,14 +27,21 @@ export const pageReadings = {
     async read({ node, pages, target, signal }) {
       const page = await pages.clusteringLayout(signal, documentedFields)
       const missing = documentedFields.filter(label => !page.labels.includes(label))
-      const peers = peersResult(inTouchBy(page.peers, node, target), node, target)
+      const shown = attemptToRead(() => page.peers)
+      const peers: ReadingResult =
+        shown instanceof Unreadable
+          ? { told: 'the peers are not read' }
+          : peersResult(inTouchBy(shown, node, target), node, target)
+      const state = attemptToRead(() => page.database)
+      const database = state instanceof Unreadable ? 'not read' : state
       const unfinished = missing.length > 0 ? `it has no ${missing.join(', no ')}` : peers.differs
       return {
-        told: `${peers.told}; the database is ${page.database}`,
+        told: `${peers.told}; the database is ${database}`,
         ...(unfinished === undefined ? {} : { differs: unfinished }),
         ...(missing.length > 0 ? { instead: insteadOf(missing, page.names) } : {}),
-        facts: { ...peers.facts, database: page.database, ...page.values },
-        working: peers.working,
+        facts: { ...peers.facts, database, ...page.values },
+        ...(peers.working && { working: peers.working }),
+        unreadable: unreadableIn(page),
       }
     },
   },
@@ -57,7 +66,7 @@ export const pageReadings = {
     // This is the last page to be read, so log out afterwards.
     async read(parts) {
       try {
-        return await likeTheConsole(parts, () => parts.pages.denied(parts.signal))
+        return await likeTheConsole(parts, names => parts.pages.denied(parts.signal, names))
       } finally {
         await parts.pages.close()
       }

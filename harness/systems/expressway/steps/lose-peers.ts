@@ -88,6 +88,7 @@ export async function losePeers(
       lostPeerLines.map(line =>
         expectLogged(expressway, log, [line], {
           what: message('step.that-peer-was-lost', 'that a peer was lost'),
+          mayBeReworded: true,
           rows,
           within: timeouts.alarms,
         }),
@@ -97,6 +98,7 @@ export async function losePeers(
   for (const log of databaseLogs)
     await expectLogged(expressway, log, lostDatabaseLines, {
       what: message('step.what-became-of-lost-peer', 'how the database handled the lost peer'),
+      mayBeReworded: true,
       rows,
       within: timeouts.healthy,
     })
@@ -131,6 +133,7 @@ export async function losePeers(
         [/Event="External Server Communications Failure" Reason="gatekeeper timed out" Service="NeighbourGatekeeper"/],
         {
           what: message('step.that-lost-gatekeeper-timed-out', 'that the lost peer’s gatekeeper timed out'),
+          mayBeReworded: true,
           rows: ['EXP-57'],
           within: timeouts.silence,
         },
@@ -142,6 +145,7 @@ export async function losePeers(
         [/Sending RAS \w+ SeqNum=\d+ Retransmit=True/, /Sending RAS \w+ SeqNum=\d+ Timeout=True/],
         {
           what: message('step.that-it-was-asked-again-before', 'a retransmission before the timeout'),
+          mayBeReworded: true,
           rows: ['EXP-81'],
           within: timeouts.silence,
         },

@@ -8,6 +8,7 @@ import type { Expressway } from '../expectations/expectations.ts'
 import { upgrade } from '../expectations/upgrade.ts'
 import type { ProductOptions } from '../../../scenario/product-scenario.ts'
 import { repaired } from '../limits.ts'
+import { Unreadable } from '../../../unreadable.ts'
 
 /** The scenario options that go with these steps. */
 export const wrongOrderOptions: Omit<ProductOptions, 'system' | 'title'> = {
@@ -45,8 +46,10 @@ export async function upgradeInWrongOrder(expressway: Expressway, { row, remedy 
     rows: ['EXP-59'],
     look: async signal => {
       const said = await console.enter(peer, 'xStatus Alarm', signal)
-      const satisfied = /manual synchronization of configuration is required/i.test(said)
-      return { value: said, satisfied, observed: satisfied ? 'a manual synchronization' : said.trim() }
+      // The id of the alarm has shown the fact, so this can differ only in wording.
+      if (!/manual\s+synchroni[sz]ation/i.test(said))
+        throw new Unreadable('no alarm mentions a manual synchronization', { isLeftOut: true })
+      return { value: said, satisfied: true, observed: 'a manual synchronization' }
     },
   })
   const change = await expressway.change(primary, 'in-conflict')

@@ -25,7 +25,7 @@ export interface Origin<Raw> {
   rawOf?(output: Output): Raw
 }
 
-type Values<Facts> = { [Key in keyof Facts]: Facts[Key] extends Fact<infer Value, never> ? Value : never }
+export type Values<Facts> = { [Key in keyof Facts]: Facts[Key] extends Fact<infer Value, never> ? Value : never }
 
 /** The origin of a reading that is a text, such as the answer of a console. */
 export function textOrigin(

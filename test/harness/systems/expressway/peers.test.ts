@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest'
 import { productLog } from '../../../../harness/systems/expressway/logs.ts'
 import { parseXStatus } from '../../../../harness/systems/expressway/parse/xstatus.ts'
-import { alarmsIn, clusterAlarms, inTouchBy, nodeAt, peersIn } from '../../../../harness/systems/expressway/peers.ts'
+import { clusterAlarms, inTouchBy, nodeAt, peersIn } from '../../../../harness/systems/expressway/peers.ts'
 import { alarmsInXml } from '../../../../harness/systems/expressway/parse/xml.ts'
+import { alarmsIn } from '../../../../harness/systems/expressway/parse/alarm-list.ts'
 
 test('alarms by the console, however they are nested', () => {
   const flat = '*s Alarm 1: /\n    ID: "20006"\n*s/end\n*s Alarm 2: /\n    ID: "15015"\n*s/end\nOK\n'

@@ -30,6 +30,8 @@ interface Story {
   /** the number of the last setting that expc02 has */
   has?: (s: number) => number
   alarms?: (s: number) => string[]
+  /** whether the alarms and peers of expc02 are unreadable */
+  unread?: (s: number) => boolean
   /** in seconds */
   setUntil?: number
 }
@@ -37,7 +39,7 @@ interface Story {
 /** The primary takes a setting each second. */
 function judged(
   check: string,
-  { faults = [], inTouch = () => true, has, alarms = () => [], setUntil = until }: Story,
+  { faults = [], inTouch = () => true, has, alarms = () => [], unread, setUntil = until }: Story,
 ): string {
   const history = inOrder([
     ...frame({ nodes, faults, until, promises: [check], bounds: limits }),
@@ -62,7 +64,12 @@ function judged(
           probe: 'console',
           node,
           tookMs: 500,
-          value: { alarms: node === 'expc02' ? alarms(s) : [], peers, has: { 'hw-run-': number } },
+          value: {
+            alarms: node === 'expc02' ? alarms(s) : [],
+            peers,
+            has: { 'hw-run-': number },
+            ...(node === 'expc02' && unread?.(s) && { alarms: [], peers: {}, unread: ['alarms', 'peers'] }),
+          },
         }
       }),
     ),
@@ -97,6 +104,18 @@ test('a connected peer is at most one replication cycle behind', () => {
       "only its gatekeeper is connected for a while": "pass: in 5 samples, each connected peer had what expc01 had acknowledged; limit 15 s (replicationLag)",
     }
   `)
+})
+
+test('an unreadable sample neither clears an alarm nor passes a check', () => {
+  const story = {
+    faults: [lost],
+    alarms: (s: number) => (s > 22 && s < 45 ? ['20004'] : []),
+    unread: (s: number) => s > 28 && s < 36,
+  }
+  expect(['alarms-come-once', 'joined-peers-keep-up'].map(check => judged(check, story))).toEqual([
+    expect.stringMatching(/^unknown: the alarms on the console of expc02 were unreadable in \d samples$/),
+    expect.stringMatching(/^unknown: the peers on the console of expc02 were unreadable in \d samples$/),
+  ])
 })
 
 test('an alarm is raised once for each fault', () => {

@@ -19,15 +19,16 @@ test.each([
 
 test.for([
   ['is empty leaves no test data to remove', [], ['a']],
-  ['still has its peers may still have test data', [{ path: ['Alternates', '1', 'Peer', 'Address'], value: 'b' }], []],
+  ['still has its peers may still have test data', [{ number: 1, address: 'b' }], []],
   ['was not checked may still have test data', [], [], ['console-as-documented']],
 ])('a peer that %s', async ([, alternates, expected, without]) => {
   const destroyed = []
   const target = { nodes: [{ name: 'a', addresses: { public: '203.0.113.1' } }], bounds: {}, capabilities: {} }
   const cluster = new Cluster(target, {}, undefined)
   const console = {
-    status: async () => ({ IPv4: { Address: '203.0.113.1' } }),
-    settings: async (_node, path) => (path === 'Alternates' ? alternates : []),
+    statusOrNone: async () => ({ IPv4: { Address: '203.0.113.1' } }),
+    settings: async () => [],
+    facts: async () => ({ peers: alternates }),
   }
   const before = { optionKeys: [], names: [], certificate: 'old', trusted: [], keepsCertificates: false }
   await stepsOf(story => {

@@ -14,7 +14,7 @@ test.each([
   ['CDATA', '<Alarm><ID><![CDATA[20004]]></ID></Alarm>', ['20004']],
   ['character references', '<Alarm><ID>&#50;000&#x34;</ID></Alarm>', ['20004']],
   ['a comment inside a value', '<Alarm><ID>200<!-- x -->04</ID></Alarm>', ['20004']],
-  ['an alarm inside a comment', '<!-- <Alarm><ID>20004</ID></Alarm> -->', []],
+  ['an alarm inside a comment', '<Alarm><!-- <Alarm><ID>20004</ID></Alarm> --></Alarm>', []],
   ['any order and quoting of attributes', `<Alarm note="a > b" item = '20004'/>`, ['20004']],
   ['a namespace prefix', `<c:Alarm xmlns:c="${namespace}"><c:AlarmID> 20004 </c:AlarmID></c:Alarm>`, ['20004']],
   ['self-closing tags', '<Alarm item="1"><ID/></Alarm>', []],
@@ -24,7 +24,7 @@ test.each([
 })
 
 test('a byte order mark and a style sheet are skipped', () => {
-  expect(alarmsInXml('\uFEFF<?xml version="1.0"?><?xml-stylesheet href="s.xsl"?><Status/>')).toEqual([])
+  expect(alarmsInXml('\uFEFF<?xml version="1.0"?><?xml-stylesheet href="s.xsl"?><Alarm/>')).toEqual([])
 })
 
 test.each([
