@@ -190,7 +190,7 @@ export default scenario(
     const health = {
       verdict: 'Good',
       sentence: 'Your machine is working well',
-      version: /^8-\d{6}$/,
+      version: /^\d+-\d{6}$/,
       uptime: /^(?:\d+ (?:day|hour|minute)s?|less than a minute)$/,
       cpu: /^\d+ %$/,
       ram: /^\d+ %$/,

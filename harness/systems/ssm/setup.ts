@@ -4,9 +4,16 @@ import { shownAt } from '../../access/browser/tab.ts'
 import type { CommandInspection, Setup, SetupQuestion } from '../contract/setup.ts'
 import { SsmConsole } from './access/console.ts'
 import { SsmGui } from './access/gui.ts'
-import { isRegistered, isUnregistered, licencesUsedBy, OwnProductConsole, tokenOf } from './access/own-product.ts'
+import {
+  isRegistered,
+  isUnregistered,
+  licencesUsedBy,
+  OwnProductConsole,
+  tokenOf,
+  whyUntestable,
+} from './access/own-product.ts'
 import type { OwnProduct, SsmTarget } from './target.ts'
-import { ifReadable } from './facts/values.ts'
+import { ifReadable, told } from './facts/values.ts'
 
 const roles = { master: 'active', slave: 'standby', down: 'without a database' }
 
@@ -116,7 +123,10 @@ function productInspection(product: OwnProduct): CommandInspection<SsmTarget> {
     key: 'licensing.product',
     async see(access, signal) {
       const shown = await new OwnProductConsole(access).status(signal)
-      const state = `${product.name} is ${shown.status}, licences in use: ${licencesUsedBy(shown)}`
+      // The table of readings says how to repair what is unreadable.
+      if (ifReadable(() => shown.status) === undefined) return `${product.name} answers`
+      const state = `${product.name} is ${shown.status}, licences in use: ${told(() => String(licencesUsedBy(shown)))}`
+      if (whyUntestable(product, shown) !== undefined) return `${state}; ssm/products will be skipped`
       if (isRegistered(shown)) return `${state}; Haywire will only renew its authorization`
       if (!isUnregistered(shown)) throw new Error(`${state}; expected REGISTERED or UNREGISTERED`)
       tokenOf(product)

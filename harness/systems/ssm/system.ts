@@ -38,6 +38,7 @@ import { urlAt } from './access/server-at.ts'
 import { wordingFor, words } from './labels.ts'
 import { haPageFacts } from './facts/ha-page.ts'
 import { haStatusFacts } from './facts/ha-status.ts'
+import { productFacts } from './facts/product-instance.ts'
 
 export const ssm = systemWith<Ssm, SsmTarget>({
   name: 'ssm',
@@ -62,7 +63,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
     return { ...target.gui, labels: { username, password, send } }
   },
   readings,
-  facts: [...Object.values(haStatusFacts), ...Object.values(haPageFacts)],
+  facts: [...Object.values(haStatusFacts), ...Object.values(haPageFacts), ...Object.values(productFacts)],
   modelled: 'SSM On-Prem 8 (8-202006 and 8-202105)',
   mayDiffer,
   residue: nodeState,

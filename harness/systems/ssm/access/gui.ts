@@ -37,8 +37,8 @@ const drawnMs = 2000
 
 export class SsmGui {
   readonly #access: Origin<ShownPage>['access']
-  /** The requests for the open window that are pending or have failed. */
-  readonly #unanswered = new Set<Request>()
+  /** The requests for the open window that are pending, with their start, or that have failed. */
+  readonly #unanswered = new Map<Request, number | 'failed'>()
   readonly #target: SsmTarget
   readonly #tab: Tab
   readonly #browser: KeptBrowser
@@ -261,6 +261,7 @@ export class SsmGui {
       this.#unanswered.clear()
       for (const words of way) await reader.press(labelled(words, this.#words), signal)
       const done = await act(reader, signal).catch(async (error: unknown) => {
+        if (error instanceof NotObserved && error.blind instanceof Unreadable) throw error.blind
         if (!(error instanceof NotObserved) || !(await this.#hasLoaded(reader, signal))) throw error
         const [awaited] = error.message.split('\n')
         throw new Unreadable(`the page has loaded, but Haywire does not understand it (${awaited})`, { cause: error })
@@ -272,7 +273,9 @@ export class SsmGui {
 
   /** Every request has succeeded, and the page shows neither an error nor the login form. */
   async #hasLoaded(reader: PageReader, signal: AbortSignal): Promise<boolean> {
-    if (this.#unanswered.size > 0) return false
+    // The application refreshes itself, so a request may just have begun.
+    const isOverdue = (since: number | 'failed'): boolean => since === 'failed' || performance.now() - since > drawnMs
+    if ([...this.#unanswered.values()].some(isOverdue)) return false
     const seen = await reader.look(signal)
     return seen.phrases.length > 0 && seen.told('alert').length === 0 && !seen.field(this.#label('password'))
   }
@@ -321,17 +324,19 @@ export class SsmGui {
     const asks = (request: Request): boolean => ['xhr', 'fetch'].includes(request.resourceType())
     for (const event of ['request', 'response', 'requestfailed'] as const) page.removeAllListeners(event)
     page.on('request', request => {
-      if (asks(request) || request.isNavigationRequest()) this.#unanswered.add(request)
+      if (asks(request) || request.isNavigationRequest()) this.#unanswered.set(request, performance.now())
       if (this.#shown && asks(request)) this.#shown.waitingSince ??= performance.now()
     })
     page.on('response', response => {
       this.#login.noteResponse(response)
-      if (response.status() < 400) this.#unanswered.delete(response.request())
+      if (this.#unanswered.delete(response.request()) && response.status() >= 400)
+        this.#unanswered.set(response.request(), 'failed')
       if (!this.#shown || !asks(response.request())) return
       this.#shown.waitingSince = undefined
       if (response.ok()) this.#shown.answeredAt = performance.now()
     })
     page.on('requestfailed', request => {
+      if (this.#unanswered.has(request)) this.#unanswered.set(request, 'failed')
       if (this.#shown && asks(request)) this.#shown.waitingSince = undefined
     })
     return new PageReader(page, { within: `${pageLimitMs * this.#timeoutFactor}ms` })

@@ -4,7 +4,10 @@ import { ownCommand } from '../../../access/power/own-command.ts'
 import { asEvidence } from '../../../text/secrets-in-text.ts'
 import { readSecret } from '../../../access/secrets.ts'
 import { note } from '../../../scenario/steps/notes.ts'
-import { parseShowLicenseAll, type ProductLicensing } from '../parse/show-license-all.ts'
+import { readFacts, textOrigin } from '../../shared/facts/read-facts.ts'
+import { productFacts } from '../facts/product-instance.ts'
+import { changed, ifReadable } from '../facts/values.ts'
+import { parseShowLicenseAll, usingPolicy, type ProductLicensing } from '../parse/show-license-all.ts'
 import type { OwnProduct, ProductAction, SsmTarget } from '../target.ts'
 import { answered } from '../../../access/unanswered.ts'
 
@@ -31,8 +34,13 @@ export class OwnProductConsole {
     this.#access = access
   }
 
+  /** Its `status` and `usage` throw when they are used, if Haywire does not understand them. */
   async status(signal: AbortSignal): Promise<ProductLicensing> {
-    return parseShowLicenseAll(answered(this.product.name, await this.run('status', signal)))
+    let said = ''
+    const ask = async (): Promise<string> => (said = answered(this.product.name, await this.run('status', signal)))
+    const facts = await readFacts(productFacts, textOrigin({ access: this.#access, signal }, ask))
+    const others = { authorization: '', transport: '', ...ifReadable(() => parseShowLicenseAll(said)) }
+    return changed({ ...others, status: '', usage: {} }, { status: () => facts.status, usage: () => facts.usage })
   }
 
   /** Returns the output. Neither it nor an error contains the token. */
@@ -93,6 +101,15 @@ export function isRegistered({ status }: ProductLicensing): boolean {
 /** A product that is registering, or has a reservation, is neither registered nor unregistered. */
 export function isUnregistered({ status }: ProductLicensing): boolean {
   return status.startsWith('UNREGISTERED')
+}
+
+/** Why `ssm/products` cannot test this product; undefined if it can. */
+export function whyUntestable({ name }: OwnProduct, { status }: ProductLicensing): string | undefined {
+  if (status !== usingPolicy) return undefined
+  return (
+    `${name} has Smart Licensing Using Policy, so it does not register or renew. Haywire does not test its usage ` +
+    'reports, nor the tab SL Using Policy'
+  )
 }
 
 export function licencesUsedBy({ usage }: ProductLicensing): number {

@@ -8,10 +8,10 @@ import {
   targetNodes,
   type ProbeReading,
 } from '../../../checks/analysis/evidence.ts'
-import { faultFreePeriods } from '../../../checks/analysis/faults.ts'
+import { ended, faultFreePeriods, faultsOf } from '../../../checks/analysis/faults.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
 import { limitOf } from '../../../checks/analysis/format.ts'
-import { outOfReach, observationWindowOf } from '../../../checks/analysis/windows.ts'
+import { outOfReach, observationWindowOf, type TimeWindow } from '../../../checks/analysis/windows.ts'
 import {
   missingPageLoads,
   missingSamples,
@@ -148,7 +148,7 @@ export const views: ViewsFacts = {
           `the console of ${node}`,
           readings.filter(({ value }) => value?.unread !== unreadable),
           gapMs.console,
-          outOfReach(view, node, readings),
+          [...outOfReach(view, node, readings), ...whileFaulted(view, node)],
         ),
       ),
       ...(lacks(view, 'sql') ? [] : sql).flatMap(({ node, readings }) =>
@@ -165,6 +165,11 @@ export const views: ViewsFacts = {
       ...(nodes.length < 2 ? [finding('views of at least two nodes are needed')] : []),
     ]
   },
+}
+
+/** A console whose database hangs prints an error in place of its role. */
+function whileFaulted(view: ScenarioView, node: string): TimeWindow[] {
+  return faultsOf(view).flatMap(fault => (fault.node === node ? { from: fault.began, to: ended(fault) } : []))
 }
 
 const surfacesOf = memoized(view => {

@@ -10,6 +10,7 @@ import { mayMakeAccounts } from '../target.ts'
 import { type ExpectPageOptions, expectEveryPage } from './pages.ts'
 import type { SsmParts } from './parts.ts'
 import { storedId } from '../../../history/stored-ids.ts'
+import { plain } from '../parse/wording.ts'
 
 /** An account's status on the Accounts page. */
 export type Status = 'Active' | 'Pending' | 'not listed'
@@ -114,7 +115,7 @@ export async function expectAccount(
       if (account) markTexts(name)
       const seen =
         account && virtualAccount !== undefined ? asMade(account.status, account) : (account?.status ?? 'not listed')
-      return { value: account, satisfied: seen === expected, observed: `${name}: ${seen}` }
+      return { value: account, satisfied: plain(seen) === plain(expected), observed: `${name}: ${seen}` }
     },
   })
 }

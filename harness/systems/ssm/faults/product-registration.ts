@@ -4,10 +4,18 @@ import { faultStep, takes } from '../../../fault-step.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
-import { commandOf, isRegistered, isUnregistered, OwnProductConsole, tokenOf } from '../access/own-product.ts'
+import {
+  commandOf,
+  isRegistered,
+  isUnregistered,
+  OwnProductConsole,
+  tokenOf,
+  whyUntestable,
+} from '../access/own-product.ts'
 import type { ProductLicensing } from '../parse/show-license-all.ts'
 import type { SsmTarget } from '../target.ts'
 import { serverAt } from '../access/server-at.ts'
+import { ifReadable } from '../facts/values.ts'
 
 interface Registration {
   /** when the product was last seen unregistered, in ms since the epoch */
@@ -45,6 +53,8 @@ export const productRegistrationKind: FaultKind<Registration> = {
     const console = new OwnProductConsole(access)
     tokenOf(console.product)
     const shown = await console.status(signal)
+    const why = whyUntestable(console.product, shown)
+    if (why !== undefined) throw new Error(why)
     if (!isUnregistered(shown)) throw new Error(`${node} is ${shown.status}, and Haywire never replaces a registration`)
     return { unregisteredAt: Date.now() }
   },
@@ -58,7 +68,9 @@ export const productRegistrationKind: FaultKind<Registration> = {
     const { access, signal } = context
     const console = new OwnProductConsole(access)
     // A failed registration is deregistered too, because the product keeps retrying it.
-    if ((await console.status(signal)).status === 'UNREGISTERED') return undefined
+    const shown = await console.status(signal)
+    // An unknown word may mean that it is registered, which it was not before this fault.
+    if (ifReadable(() => shown.status) === 'UNREGISTERED') return undefined
     await untilVipServes(access.target as SsmTarget, signal)
     return console.run('deregister', signal)
   },

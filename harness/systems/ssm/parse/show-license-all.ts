@@ -1,8 +1,11 @@
-// Parses a product's `show license all`: its registration, licence usage and compliance.
-import { NotUnderstood, quoted } from '../../transcripts/transcript.ts'
+// Parses a product's `show license all`: its registration, licence usage and compliance. Only headings and labels count,
+// because IOS XE, ASA and Unified CM indent and punctuate them differently.
+import { attemptToRead, Unreadable } from '../../../unreadable.ts'
+import { linesOf, NotUnderstood, quoted } from '../../transcripts/transcript.ts'
+import { agreed, among, plain } from './wording.ts'
 
 export interface ProductLicensing {
-  /** REGISTERED, UNREGISTERED, UNREGISTERED - REGISTRATION FAILED */
+  /** REGISTERED, UNREGISTERED, UNREGISTERED - REGISTRATION FAILED; USING POLICY if the product does not register */
   status: string
   /** why the last registration failed */
   failure?: string
@@ -11,93 +14,126 @@ export interface ProductLicensing {
   instanceName?: string
   /** The time of its last answered report, such as `2021-Jun-20 18:39:00`. */
   lastContact?: string
-  /** AUTHORIZED, OUT OF COMPLIANCE */
+  /** AUTHORIZED, OUT OF COMPLIANCE; empty if the product shows none */
   authorization: string
+  /** Empty if the product shows none. */
   transport: string
   url?: string
   usage: Record<string, { count: number; status: string }>
 }
 
+/** Smart Licensing Using Policy has no registration. */
+export const usingPolicy = 'USING POLICY'
+
 /** Throws NotUnderstood for any other output. */
 export function parseShowLicenseAll(transcript: string): ProductLicensing {
-  const sections = sectionsOf(transcript)
-  const registration = fieldsOf(sections.Registration ?? [])
-  const transport = fieldsOf(sections.Transport ?? [])
-  const authorization = fieldsOf(sections['License Authorization'] ?? []).Status
-  const usage = sections['License Usage'] ?? underlinedUsage(transcript)
-  if (
-    registration.Status === undefined ||
-    authorization === undefined ||
-    transport.Type === undefined ||
-    usage === undefined
-  )
-    throw new NotUnderstood(
-      1,
-      `expected the sections Registration, License Authorization, Transport and License Usage of \`show license ` +
-        `all\`; got ${quoted(transcript)}`,
-    )
-  const licences = usageOf(usage)
-  const [name, last] = Object.entries(licences).at(-1) ?? []
-  // An underlined section is complete, because another heading follows it.
-  if (sections['License Usage'] && last?.status === '')
-    throw new NotUnderstood(1, `the transcript ends before the status of ${name}`)
+  const facts = attemptToRead(() => ({ status: registrationIn(transcript), usage: usageIn(transcript) }))
+  if (facts instanceof Unreadable) throw new NotUnderstood(1, `${facts.message}; got ${quoted(transcript)}`)
+  const account = facts.status === usingPolicy ? 'Account Information' : 'Registration'
+  const field = (section: string, label: string): string | undefined => valuesIn(transcript, section, label)[0]
   return {
-    status: registration.Status,
-    ...optional('failure', registration.Failure),
-    ...optional('smartAccount', registration['Smart Account']),
-    ...optional('virtualAccount', registration['Virtual Account']),
-    ...optional('instanceName', registration['Product Instance Name']),
-    ...optional('lastContact', registration['Last Contact']),
-    authorization,
-    transport: transport.Type,
-    ...optional('url', transport.URL),
-    usage: licences,
+    ...facts,
+    ...optional('failure', field('Registration', 'Failure')),
+    ...optional('smartAccount', field(account, 'Smart Account')),
+    ...optional('virtualAccount', field(account, 'Virtual Account')),
+    ...optional('instanceName', field('Registration', 'Product Instance Name')),
+    ...optional('lastContact', field('Registration', 'Last Contact')),
+    authorization: field('License Authorization', 'Status') ?? '',
+    transport: field('Transport', 'Type') ?? '',
+    ...optional('url', field('Transport', 'URL')),
   }
 }
 
-/** The lines of each section, by heading. */
-function sectionsOf(transcript: string): Record<string, string[]> {
-  const sections: Record<string, string[]> = {}
-  let current: string[] | undefined
-  for (const line of transcript.replaceAll('\r', '').split('\n')) {
-    const heading = /^(\S[^:]*):\s*$/.exec(line)?.[1]
-    if (heading !== undefined) current = sections[heading] = []
-    else if (line.startsWith('  ')) current?.push(line)
+/** The Smart Agent may add a reason after a dash: `UNREGISTERED - REGISTRATION FAILED`. Throws `Unreadable`. */
+export function registrationIn(transcript: string): string {
+  const [policy = ''] = valuesIn(transcript, 'Smart Licensing Using Policy', 'Status')
+  if (plain(policy) === 'enabled') return usingPolicy
+  const said = agreed(valuesIn(transcript, 'Registration', 'Status'), 'it has no Status below Registration')
+  const status = said.toUpperCase().replace(/\.$/, '')
+  if (!/^(?:REGISTERED|UNREGISTERED|REGISTERING|RESERVATION IN PROGRESS)(?:$| [-–] )/.test(status))
+    throw new Unreadable(`the status ${quoted(said)} is neither REGISTERED nor UNREGISTERED`)
+  return status
+}
+
+/** Throws `Unreadable` unless every licence has its count, or the product says that it uses none. */
+export function usageIn(transcript: string): ProductLicensing['usage'] {
+  const lines = textsOf(transcript)
+  const start = lines.findIndex(line => among(line, ['License Usage']))
+  if (start < 0) throw new Unreadable('it has no section License Usage')
+  const end = lines.findIndex((_, index) => index > start && isRule(lines[index + 1]))
+  const section = lines.slice(start + 1, end < 0 ? undefined : end).filter(line => !isRule(line))
+  // Without an underlined heading after it, only the last field shows that the output is whole.
+  if (end < 0 && isRule(lines[start + 1])) throw new Unreadable('it ends within the section License Usage')
+  const licences = licencesIn(section)
+  if (end < 0 && licences.length > 0 && licences.at(-1)?.fields.has('status') === false)
+    throw new Unreadable(`it ends before the status of ${licences.at(-1)?.name}`)
+  const saysNone = section.some(line => plain(line) === 'no licenses in use')
+  if (licences.length === 0 && !saysNone && (section.length > 0 || end >= 0))
+    throw new Unreadable('License Usage lists no licence with a Count, and does not say that none is in use')
+  const usage = new Map<string, ProductLicensing['usage'][string]>()
+  for (const { name, fields } of licences) {
+    const count = (usage.get(name)?.count ?? 0) + countOf(fields.get('count') ?? '')
+    usage.set(name, { count, status: fields.get('status') ?? '' })
   }
-  return sections
+  return Object.fromEntries(usage)
 }
 
-/** IOS XE and ASA underline this heading, and do not indent the licences below it. Returns them indented. */
-function underlinedUsage(transcript: string): string[] | undefined {
-  const [, usage] = /^License Usage *\n *=+ *\n([^]*?)^\S.*\n *=+ *$/m.exec(transcript.replaceAll('\r', '')) ?? []
-  return usage?.split('\n').map(line => `  ${line}`)
+export function countOf(text: string): number {
+  if (!/^\d+$/.test(text)) throw new Unreadable(`the count ${quoted(text)} of a licence is not a number`)
+  return Number(text)
 }
 
-function fieldsOf(lines: string[]): Record<string, string> {
-  return Object.fromEntries(
-    lines.flatMap(line => {
-      const [, name, value] = /^ {2}([^:]+): (.*)$/.exec(line) ?? []
-      return name === undefined || value === undefined ? [] : [[name, value.trim()]]
-    }),
+interface Entry {
+  name: string
+  fields: Map<string, string>
+}
+
+/** Any line that is no field begins an entry. It is a licence if it has one of a licence's fields. */
+function licencesIn(section: string[]): Entry[] {
+  const entries: Entry[] = [{ name: '', fields: new Map() }]
+  for (const line of section) {
+    const field = fieldIn(line)
+    const entry = entries.at(-1) as Entry
+    if (!field) entries.push({ name: line.replace(/ ?:$/, ''), fields: new Map() })
+    else if (field.label === 'count' && entry.fields.has('count'))
+      throw new Unreadable(`${quoted(entry.name)} has two counts`)
+    else if (!entry.fields.has(field.label)) entry.fields.set(field.label, field.value)
+  }
+  // A remark within a licence, such as `Reservation:`, splits it, and leaves a part without a description or a count.
+  return entries.filter(
+    ({ name, fields }) =>
+      fields.has('count') || fields.has('description') || (/\(.*\)$/.test(name) && fields.has('status')),
   )
 }
 
-function usageOf(lines: string[]): ProductLicensing['usage'] {
-  const usage: ProductLicensing['usage'] = {}
-  let licence: { count: number; status: string } | undefined
-  for (const line of lines) {
-    const name = /^ {2}(\S.*):\s*$/.exec(line)?.[1]
-    if (name !== undefined) usage[name] = licence = { count: 0, status: '' }
-    const [, field, value = ''] = /^ {4}(Count|Status): (.*)$/.exec(line) ?? []
-    if (licence && field === 'Count') {
-      if (!/^\d+$/.test(value)) throw new NotUnderstood(1, `the count ${quoted(value)} of a licence is not a number`)
-      licence.count = Number(value)
-    }
-    if (licence && field === 'Status') licence.status = value.trim()
-  }
-  return usage
+/** The values of a label between a heading and the next one. */
+function valuesIn(transcript: string, heading: string, label: string): string[] {
+  const lines = textsOf(transcript)
+  const isHeading = (line: string, index: number): boolean =>
+    line.endsWith(':') || isRule(lines[index + 1]) || among(line, headings) !== undefined
+  return lines.flatMap((line, start) => {
+    if (!among(line, [heading])) return []
+    const end = lines.findIndex((other, index) => index > start && isHeading(other, index))
+    const fields = lines.slice(start + 1, end < 0 ? undefined : end).flatMap(other => fieldIn(other) ?? [])
+    return fields.flatMap(field => (field.label === plain(label) ? field.value : []))
+  })
+}
+
+const headings = ['Registration', 'License Authorization', 'Utility', 'Transport', 'License Usage']
+
+function fieldIn(line: string): { label: string; value: string } | undefined {
+  const [, label, value] = /^([\p{L} -]+?) ?[:=] ?(\S.*)$/u.exec(line) ?? []
+  return label === undefined || value === undefined ? undefined : { label: plain(label), value }
+}
+
+function isRule(line = ''): boolean {
+  return /^(?:={3,}|-{3,})$/.test(line)
+}
+
+function textsOf(transcript: string): string[] {
+  return linesOf(transcript).flatMap(({ text }) => text.replaceAll(/\s+/g, ' ').trim() || [])
 }
 
 function optional<K extends string>(key: K, value: string | undefined): Partial<Record<K, string>> {
-  return value === undefined || value === '' || value === '--' ? {} : ({ [key]: value } as Partial<Record<K, string>>)
+  return value === undefined || ['--', '<none>'].includes(value) ? {} : ({ [key]: value } as Partial<Record<K, string>>)
 }

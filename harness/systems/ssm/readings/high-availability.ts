@@ -13,7 +13,7 @@ export const normalSentence = 'The status of the high availability cluster is no
 export const degradedSentence = 'The cluster is degraded One of the cluster nodes is offline'
 /** The documented System Information: memory, disk and version for the active server, `--` for the standby (SSM-04). */
 export const documentedInformation = {
-  active: { memory: /^\d[\d.]* ?[GT]i?B$/, disk: /^\d[\d.]* ?[GT]i?B$/, version: /^\d\S*$/ },
+  active: { memory: /^\d[\d.]* ?[GT]i?B$/i, disk: /^\d[\d.]* ?[GT]i?B$/i, version: /^\d\S*$/ },
   standby: { memory: '--', disk: '--', version: '--' },
 }
 

@@ -15,6 +15,10 @@ import { SsmRest, type RestLicence } from '../access/rest.ts'
 import type { SsmTarget } from '../target.ts'
 import { words } from '../labels.ts'
 import { type Kind, type Shared, oncePerRound, rowsResult } from './kind.ts'
+import { unreadableIn } from '../../../unreadable.ts'
+import { licencesUsedBy, OwnProductConsole, whyUntestable } from '../access/own-product.ts'
+import { ifReadable, told } from '../facts/values.ts'
+import { among } from '../parse/wording.ts'
 
 const centreon = 'the public program centreon/centreon-plugins, src/apps/cisco/ssms/restapi'
 
@@ -98,11 +102,27 @@ export const licensingPrerequisites = {
       const status = inventory[0]?.status ?? 'not listed in Accounts'
       return {
         told: describeInventory(inventory),
-        ...(gui.words.active.includes(status) ? {} : { differs: `${licensing?.account} is ${status}` }),
+        ...(among(status, gui.words.active) ? {} : { differs: `${licensing?.account} is ${status}` }),
+      }
+    },
+  },
+  'product-instance': {
+    called: 'the status of `licensing.product`',
+    source: 'Cisco document LIC222992, step 5',
+    factless: true,
+    where: ({ licensing }) => licensing?.product !== undefined,
+    async read(_gui, { access, signal }) {
+      const console = new OwnProductConsole(access)
+      const shown = await console.status(signal)
+      const why = ifReadable(() => whyUntestable(console.product, shown))
+      return {
+        told: `${told(() => shown.status)}, licences in use: ${told(() => String(licencesUsedBy(shown)))}`,
+        ...(why === undefined ? { unreadable: unreadableIn(shown) } : { differs: why }),
       }
     },
   },
 } satisfies Record<string, Kind>
+
 const restIn: Shared<SsmRest> = oncePerRound((_gui, { target }) => new SsmRest(target))
 
 /** The first page of one account: all pages of all accounts could take minutes. */

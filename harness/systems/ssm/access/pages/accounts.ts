@@ -4,6 +4,7 @@ import type { Seen, TextPattern } from '../../../../access/browser/page-query.ts
 import { choose, openMenu, send } from './form.ts'
 import { readList } from './table.ts'
 import { anyOf, type SsmWord, type SsmWording } from '../../labels.ts'
+import { among } from '../../parse/wording.ts'
 
 export interface Account {
   name: string
@@ -74,7 +75,7 @@ export class AccountsPage {
   /** An account must be deactivated, with a reason, before it can be deleted. */
   async remove(name: string, signal: AbortSignal): Promise<void> {
     const account = await this.find(name, signal)
-    if (account && !this.#words.inactive.includes(account.status)) {
+    if (account && !among(account.status, this.#words.inactive)) {
       await openMenu(this.#reader, name, this.#label('deactivate'), signal)
       await this.#reader.fill(this.#label('reason'), 'made by Haywire', signal)
       await send(this.#reader, this.#label('deactivate'), signal)

@@ -13,7 +13,11 @@ const time = /\d{1,4}\D(?:\w{3}|\d{1,2})\D{1,2}\d{1,4}\D{1,3}\d{1,2}:\d\d/
 
 /** One line per event, in page order; undefined while there are none. */
 export function readEvents({ phrases }: Seen): string[] | undefined {
-  const stamps = phrases.filter(({ text }) => time.test(text))
+  const all = phrases.filter(({ text }) => time.test(text))
+  // The events are at one depth of the page. A banner with a time, such as that of the last login, is at another.
+  const depths = [...Map.groupBy(all, ({ path }) => path.length).values()]
+  const most = Math.max(...depths.map(({ length }) => length))
+  const stamps = depths.filter(({ length }) => length === most).flat()
   return stamps.length === 0 ? undefined : stamps.map(stamp => lineOf(stamp, stamps, phrases))
 }
 

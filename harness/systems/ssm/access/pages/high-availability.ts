@@ -1,7 +1,7 @@
 // The High Availability Status window: the cluster's state, the two servers side by side, and their system information.
 // Each part is found by itself, and its function throws `Unreadable` unless it is certain.
 import { isIP } from 'node:net'
-import { sharedHeight, type Phrase } from '../../../../access/browser/phrases.ts'
+import { joined, sharedHeight, type Phrase } from '../../../../access/browser/phrases.ts'
 import type { Seen } from '../../../../access/browser/page-query.ts'
 import { attemptToRead, Unreadable } from '../../../../unreadable.ts'
 import type { Way } from '../gui.ts'
@@ -81,13 +81,13 @@ export function clusterOn(page: ShownPage): HaPage['cluster'] {
 export function messageOn(page: ShownPage): string {
   const texts = overviewOf(page).map(({ text }) => text)
   const start = texts.findIndex(text => stateLine(text, page.wording))
-  const after = [stateLine(texts[start] ?? '', page.wording)?.rest ?? '', ...texts.slice(start + 1)].join(' ')
-  const { heartbeat, connectionStatus, vip } = page.wording
-  const [message = ''] = after.split(
-    new RegExp(String.raw`\s${patternOf([...heartbeat, ...connectionStatus, ...vip])}\b`),
-  )
   if (start < 0) throw new Unreadable("it shows no sentence beside the cluster's state")
-  return message.trim()
+  const { heartbeat, connectionStatus, vip } = page.wording
+  const after = [stateLine(texts[start] ?? '', page.wording)?.rest ?? '', ...texts.slice(start + 1)]
+  const end = after.findIndex(text =>
+    [...heartbeat, ...connectionStatus, ...vip].some(label => placeOf(label, text) === 0),
+  )
+  return joined(after.slice(0, end < 0 ? undefined : end))
 }
 
 export function heartbeatOn(page: ShownPage): HaPage['heartbeat'] {
@@ -182,12 +182,15 @@ function stateLine(text: string, wording: SsmWording): { state: HaPage['cluster'
 }
 
 /** For each place of the label, the rest of its phrase, or else the next phrase. */
-function valuesAfter(label: readonly string[], { seen: { phrases } }: ShownPage): string[] {
+function valuesAfter(label: readonly string[], { seen: { phrases } }: ShownPage, within = phrases): string[] {
   const pattern = new RegExp(String.raw`(?<![\p{L}\d])${patternOf(label)}(?![\p{L}\d])(.*)$`, 'iu')
-  return phrases.flatMap(({ text }, index) => {
-    const rest = pattern.exec(text)?.[1]
+  const hasValue = (text: string): boolean => /[\p{L}\d]|--/u.test(text)
+  return within.flatMap(phrase => {
+    const rest = pattern.exec(phrase.text)?.[1]
     if (rest === undefined) return []
-    return plain(rest) === '' ? (phrases.slice(index + 1).find(next => plain(next.text) !== '')?.text ?? '') : rest
+    return hasValue(rest)
+      ? rest
+      : (phrases.slice(phrases.indexOf(phrase) + 1).find(({ text }) => hasValue(text))?.text ?? '')
   })
 }
 
@@ -215,18 +218,15 @@ function documented<Key extends State>(text: string, keys: Key[], wording: SsmWo
 type State = 'normal' | 'degraded' | 'connected' | 'disconnected' | 'active' | 'standby'
 
 /** `Physical Memory 7.62 GB Disk Space 7.70 GB Current Version 8-202006` */
-function machineBelow(
-  { seen, wording }: ShownPage,
-  head: Phrase | undefined,
-  beside: Phrase | undefined,
-): SystemInformation {
-  const text = head ? seen.below(head, beside) : ''
+function machineBelow(page: ShownPage, head: Phrase | undefined, beside: Phrase | undefined): SystemInformation {
+  const column = head ? page.seen.phrasesBelow(head, beside) : []
   const after = (label: readonly string[], figure: string): string =>
-    new RegExp(String.raw`${patternOf(label)}\s*:?\s+(${figure})`, 'i').exec(text)?.[1] ?? ''
+    new RegExp(String.raw`^[\s:]*(${figure})`, 'i').exec(valuesAfter(label, page, column)[0] ?? '')?.[1] ?? ''
   const size = String.raw`\d[\d.]* ?[GT]i?B|--`
+  const { physicalMemory, diskSpace, currentVersion } = page.wording
   return {
-    memory: after(wording.physicalMemory, size),
-    disk: after(wording.diskSpace, size),
-    version: after(wording.currentVersion, String.raw`\S+`),
+    memory: after(physicalMemory, size),
+    disk: after(diskSpace, size),
+    version: after(currentVersion, String.raw`\S+`),
   }
 }

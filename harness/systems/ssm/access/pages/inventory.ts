@@ -8,6 +8,7 @@ import { readAccounts, type Account } from './accounts.ts'
 import { readInstances, readLicences } from './licensing.ts'
 import { allRows, type OpenWindow } from './paged.ts'
 import { synchronization, synchronizations, type Synchronization } from './synchronization.ts'
+import { among } from '../../parse/wording.ts'
 
 /** Each account takes several seconds, and is read several times in a scenario. */
 const mostAccounts = 10
@@ -28,7 +29,7 @@ export async function* accountsIn(
   const synchronized = wanted.length === 0 ? [] : await synchronizationsIn(gui, signal)
   const names = all.map(({ name }) => name)
   for (const { name, status } of wanted) {
-    const contents = gui.words.active.includes(status)
+    const contents = among(status, gui.words.active)
       ? await contentsOf(gui, name, names, signal)
       : { instances: [], licences: [] }
     yield { name, status, synchronized: synchronized.find(row => row.name === name)?.last ?? '--', ...contents }

@@ -4,6 +4,7 @@ import type { Seen } from '../../../../access/browser/page-query.ts'
 import { NoPage } from '../../../../access/browser/tab.ts'
 import { send } from './form.ts'
 import { readList } from './table.ts'
+import { Unreadable } from '../../../../unreadable.ts'
 
 export interface Licence {
   license: string
@@ -117,6 +118,6 @@ export async function newToken(reader: PageReader, description: string, signal: 
 }
 
 function count(text: string): number {
-  if (!/^[+-]?\d[\d,]*$/.test(text)) throw new NoPage(`the page shows ${JSON.stringify(text)} instead of a count`)
+  if (!/^[+-]?\d[\d,]*$/.test(text)) throw new Unreadable(`the page shows ${JSON.stringify(text)} instead of a count`)
   return Number(text.replaceAll(',', ''))
 }

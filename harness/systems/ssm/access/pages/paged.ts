@@ -4,6 +4,7 @@ import type { PageReader } from '../../../../access/browser/page-reader.ts'
 import type { Seen } from '../../../../access/browser/page-query.ts'
 import { NoPage } from '../../../../access/browser/tab.ts'
 import { anyOf, type SsmWording } from '../../labels.ts'
+import { plain } from '../../parse/wording.ts'
 
 export interface PagedList<Row> {
   /** for messages: `the licences` */
@@ -57,9 +58,9 @@ export async function* pagesOf<Row>(
 
 /** `Showing All 8 Records` or `Showing Page 1 of 1 (4 Records)`, as in SSM-42. */
 function footerOf({ phrases }: Seen): { page: number; pages: number; total: number } | undefined {
-  const text = phrases.map(phrase => phrase.text).join(' ')
+  const text = plain(phrases.map(phrase => phrase.text.replaceAll(/(?<=\d),(?=\d{3})/g, '')).join(' '))
   const [, page = '1', pages = '1', total] =
-    /Showing (?:All |the Latest |Page (\d+) of (\d+) \()(\d+) Record/.exec(text) ?? []
+    /\bshowing (?:all |the latest |page (\d+) of (\d+) )(\d+) record/.exec(text) ?? []
   if (total !== undefined) return { page: Number(page), pages: Number(pages), total: Number(total) }
-  return /No Records Found/i.test(text) ? { page: 1, pages: 1, total: 0 } : undefined
+  return text.includes('no records found') ? { page: 1, pages: 1, total: 0 } : undefined
 }

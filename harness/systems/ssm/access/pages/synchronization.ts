@@ -8,6 +8,7 @@ import { anyOf } from '../../labels.ts'
 import { choose, openMenu, send } from './form.ts'
 import { pagesOf, type OpenWindow, type PagedList } from './paged.ts'
 import { readList } from './table.ts'
+import { among } from '../../parse/wording.ts'
 
 export interface Synchronization {
   name: string
@@ -24,6 +25,9 @@ export interface Schedule {
   next: string
 }
 
+export const successful = 'Synchronization Successful'
+const alerts = [successful, 'Synchronization Failed', 'Synchronization In Progress']
+
 export const synchronization = ['Synchronization']
 export const schedules = ['Synchronization', 'Schedules']
 
@@ -36,7 +40,7 @@ export function readSynchronizations(seen: Seen): Synchronization[] | undefined 
     alert: 'Alerts',
     actions: 'Actions',
   })
-  return rows?.map(({ actions: _, ...row }) => row)
+  return rows?.map(({ actions: _, ...row }) => ({ ...row, alert: among(row.alert, alerts) ?? row.alert }))
 }
 
 export const synchronizations: PagedList<Synchronization> = {
@@ -115,7 +119,6 @@ const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 /** Parses one of SSM's timestamps to epoch milliseconds; NaN if it is invalid. */
 export function timeOf(stamp: string): number {
   const [, year, month = '', day, time] = /^(\d{4})-(\w{3})-(\d\d) (\d\d:\d\d:\d\d)$/.exec(stamp) ?? []
-  return months.includes(month)
-    ? Date.parse(`${year}-${String(months.indexOf(month) + 1).padStart(2, '0')}-${day}T${time}Z`)
-    : NaN
+  const known = among(month, months)
+  return known ? Date.parse(`${year}-${String(months.indexOf(known) + 1).padStart(2, '0')}-${day}T${time}Z`) : NaN
 }

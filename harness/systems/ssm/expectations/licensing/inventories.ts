@@ -44,6 +44,8 @@ export class Inventories {
         },
       },
     )
+    // An unreadable inventory is not an empty one.
+    if (!inventory && story.doubt) throw story.doubt
     return inventory ?? []
   }
 

@@ -2,6 +2,7 @@
 // their activity may explain is a doubt, not a loss.
 import type { Instance, Licence } from '../../access/pages/licensing.ts'
 import { timeOf } from '../../access/pages/synchronization.ts'
+import { attemptToRead, Unreadable } from '../../../../unreadable.ts'
 
 export interface Contents {
   instances: Instance[]
@@ -49,7 +50,7 @@ export function compareInventories(before: Inventory, after: Inventory): Compari
 export function contactedBetween(was: Contents, is: Contents): string[] {
   return is.instances
     .filter(({ name, lastContact }) =>
-      was.instances.every(old => old.name !== name || isLater(lastContact, old.lastContact)),
+      was.instances.every(old => old.name !== name || mayBeLater(lastContact, old.lastContact)),
     )
     .map(({ name }) => name)
 }
@@ -58,8 +59,11 @@ export function totalInUse({ licences }: Contents): number {
   return licences.reduce((sum, { inUse }) => sum + inUse, 0)
 }
 
-/** Whether a time on a page is later than another, which may be `--`. */
+/** Whether a time on a page is later than another, which may be `--`. Throws `Unreadable` for an unknown format. */
 export function isLater(stamp: string, than: string): boolean {
+  const unknown = [stamp, than].find(time => /\d/.test(time) && Number.isNaN(timeOf(time)))
+  if (unknown !== undefined && stamp !== than)
+    throw new Unreadable(`Haywire does not know the format of the time ${JSON.stringify(unknown)}`)
   return timeOf(stamp) > (timeOf(than) || 0)
 }
 
@@ -74,14 +78,32 @@ export function describeInventory(inventory: Inventory): string {
 }
 
 function compareAccount(was: AccountInventory, is: AccountInventory): Comparison {
-  const found: Comparison = { lost: lostInstances(was.instances, is.instances), doubts: [] }
+  const found: Comparison = { lost: [], doubts: [] }
+  const compareTimes = (what: string, before: string, now: string): void => {
+    const wentBack = attemptToRead(() => now !== before && !isLater(now, before))
+    const change = `${what} was ${before} and is ${now}`
+    if (wentBack instanceof Unreadable) found.doubts.push(`${change}, in a format that Haywire does not know`)
+    else if (wentBack) found.lost.push(change)
+  }
+  for (const name of new Set(was.instances.map(instance => instance.name))) {
+    const [before, now] = [contactsIn(was, name), contactsIn(is, name)]
+    if (now.length === 0) found.lost.push(`the instance ${name} is not listed`)
+    else if (now.length !== before.length)
+      found.lost.push(`the instance ${name} was listed ${before.length} times and is ${now.length} times`)
+    else
+      for (const [index, contact] of before.entries())
+        compareTimes(`the last contact of ${name}`, contact, now[index] ?? '')
+  }
   if (is.status !== was.status) found.lost.push(`its status was ${was.status} and is ${is.status}`)
-  if (wentBack(was.synchronized, is.synchronized))
-    found.lost.push(`the last synchronization was ${was.synchronized} and is ${is.synchronized}`)
+  compareTimes('the last synchronization', was.synchronized, is.synchronized)
   const [contacted] = contactedBetween(was, is)
   const counts = [
     { count: 'inUse', called: 'in use', cause: contacted && `${contacted} reported` },
-    { count: 'purchased', called: 'purchased', cause: isLater(is.synchronized, was.synchronized) && 'it synchronized' },
+    {
+      count: 'purchased',
+      called: 'purchased',
+      cause: mayBeLater(is.synchronized, was.synchronized) && 'it synchronized',
+    },
   ] as const
   for (const licence of new Set([...was.licences, ...is.licences].map(({ license }) => license)))
     for (const { count, called, cause } of counts) {
@@ -97,21 +119,12 @@ function compareAccount(was: AccountInventory, is: AccountInventory): Comparison
 }
 
 /** Names need not be unique, so the instances of each name are paired in the order of their last contact. */
-function lostInstances(before: Instance[], after: Instance[]): string[] {
-  const contactsIn = (instances: Instance[], name: string): string[] =>
-    instances
-      .flatMap(instance => (instance.name === name ? [instance.lastContact] : []))
-      .toSorted((a, b) => (timeOf(b) || 0) - (timeOf(a) || 0))
-  return [...new Set(before.map(({ name }) => name))].flatMap(name => {
-    const [was, is] = [contactsIn(before, name), contactsIn(after, name)]
-    if (is.length === 0) return `the instance ${name} is not listed`
-    if (is.length !== was.length) return `the instance ${name} was listed ${was.length} times and is ${is.length} times`
-    return was.flatMap((contact, index) =>
-      wentBack(contact, is[index] ?? '') ? `the last contact of ${name} was ${contact} and is ${is[index]}` : [],
-    )
-  })
+function contactsIn({ instances }: Contents, name: string): string[] {
+  return instances
+    .flatMap(instance => (instance.name === name ? [instance.lastContact] : []))
+    .toSorted((a, b) => (timeOf(b) || 0) - (timeOf(a) || 0))
 }
 
-function wentBack(was: string, is: string): boolean {
-  return is !== was && !isLater(is, was)
+function mayBeLater(stamp: string, than: string): boolean {
+  return attemptToRead(() => isLater(stamp, than)) !== false
 }

@@ -6,14 +6,29 @@ import type { Expectation } from '../../../../scenario/steps/story.ts'
 import type { PollResult } from '../../../../time/eventually.ts'
 import { commandOn, pageTitle } from '../../../../scenario/titles.ts'
 import { timeoutsFor } from '../../limits.ts'
-import { commandOf, isRegistered, isUnregistered, licencesUsedBy, OwnProductConsole } from '../../access/own-product.ts'
+import {
+  commandOf,
+  isRegistered,
+  isUnregistered,
+  licencesUsedBy,
+  OwnProductConsole,
+  whyUntestable,
+} from '../../access/own-product.ts'
 import { accountList, contentsOf, inWindow, synchronizationsIn } from '../../access/pages/inventory.ts'
-import { synchronization, synchronizeNow, timeOf, type Synchronization } from '../../access/pages/synchronization.ts'
+import {
+  successful,
+  synchronization,
+  synchronizeNow,
+  timeOf,
+  type Synchronization,
+} from '../../access/pages/synchronization.ts'
 import type { OwnLicensing } from '../../target.ts'
 import { noEvidence } from './inventories.ts'
 import { contactedBetween, isLater, totalInUse, type Contents } from './inventory.ts'
 import { check, rowOf, type LicensingParts } from './shown.ts'
 import { dueMs } from './synchronizations.ts'
+import { Unreadable } from '../../../../unreadable.ts'
+import { requireKnownState } from '../parts.ts'
 
 export interface OwnOptions {
   rows?: string[]
@@ -21,7 +36,6 @@ export interface OwnOptions {
   baseline?: boolean
 }
 
-const successful = 'Synchronization Successful'
 const failed = /fail/i
 
 export class OwnAccount {
@@ -80,6 +94,9 @@ export class OwnAccount {
       look: async signal => {
         const seen = await this.#row(row => row.alert === successful && isLater(row.last, last), signal)
         const showsFailure = failed.test(seen.value?.alert ?? '')
+        // Only a synchronization that has ended has a later time, so this alert is its result.
+        if (seen.value && !seen.satisfied && !showsFailure && isLater(seen.value.last, last))
+          throw new Unreadable(`Haywire does not know whether this is a success: ${seen.observed}`)
         if (!started && !seen.satisfied && !showsFailure)
           throw noEvidence(`the operator may not have synchronized; ${seen.observed}`)
         // An earlier failure may still be shown, and an operator may try again.
@@ -123,6 +140,8 @@ export class OwnAccount {
     return story.step(commandOn(commandOf(product, 'status'), name), async () => {
       if (story.dryRun) return token !== undefined
       const shown = await this.#console.status(story.signal)
+      const why = whyUntestable(product, shown)
+      if (why !== undefined) throw new Error(why)
       if (isRegistered(shown)) return false
       if (token === undefined || !isUnregistered(shown))
         throw new Error(
@@ -137,8 +156,10 @@ export class OwnAccount {
 
   /** Deregisters the product and registers it again. Call it only while `productRegistration` is in force. */
   async expectRegistersAgain(options: OwnOptions): Promise<void> {
+    requireKnownState(this.#parts)
     await this.#enter('deregister')
     await this.expectNotListed()
+    requireKnownState(this.#parts)
     await this.#enter('register')
     await this.expectListed(options)
   }

@@ -5,6 +5,7 @@ import { SsmGui } from '../../../../../harness/systems/ssm/access/gui.ts'
 import { memoryTarget } from '../../../../memory-cluster.ts'
 import { serve, type TestServer } from '../../../probes/misbehaving-server.ts'
 import { untilEnd } from '../../../../until-end.ts'
+import { readNetworkPage } from '../../../../../harness/systems/ssm/access/pages/network.ts'
 
 process.env.HAYWIRE_TEST_PASSWORD = 'right'
 
@@ -76,6 +77,21 @@ describe.skipIf(findBrowser() === undefined)('the pages', () => {
       message: 'timeout',
       cause: { message: expect.stringMatching(/Timeout \d\d?(?:\.\d+)?ms exceeded/) },
     })
+  })
+
+  test.each([
+    ['has other words', 200, '<p>ens192 is up', 'Unreadable'],
+    ['shows an error', 200, '<p role=alert>The database is unavailable', 'NoPage'],
+    ['fails', 500, '<p>Internal Server Error', 'NoPage'],
+  ])('a window that %s', async (_, status, html, name) => {
+    await using server = await serve(({ url }, response) => {
+      const isWindow = url === '/network'
+      response.writeHead(isWindow ? status : 200, { 'content-type': 'text/html' })
+      response.end(isWindow ? html : `${workspace}<a href=/network>Network</a>`)
+    })
+    const gui = guiAt(server, browser, 2)
+    await expect(gui.read(['Network'], readNetworkPage, untilEnd())).rejects.toMatchObject({ name })
+    await gui.close()
   })
 
   test.each([

@@ -100,7 +100,7 @@ describe.skipIf(findBrowser() === undefined)('Event Logs', () => {
     ['boxes', rows.map(row => `<div>${row.map(cell => `<span><i>${cell}</i></span> `).join('')}</div>`).join('')],
   ])('as %s beside other things', async (_, list) => {
     const page = await (await browser.launched()).newPage()
-    await page.setContent(`<div style="display:flex;align-items:center"><h1 style="height:200px">Users</h1>
+    await page.setContent(`<p>Last login: 2026-Dec-20 08:00:00</p><div style="display:flex;align-items:center"><h1 style="height:200px">Users</h1>
       <div>${list}</div><table><tr><td>Uptime<td>0 days</table></div>`)
     const seen = await new PageReader(page, { within: '10s' }).look(new AbortController().signal)
     expect(readEvents(seen)).toEqual(rows.map(row => row.join(' ')))

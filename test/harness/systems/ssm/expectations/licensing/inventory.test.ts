@@ -80,3 +80,14 @@ test.each([
 ])('%s prove nothing', (_, inventory) => {
   expect(compareInventories(inventory, inventory)).toEqual({ lost: [], doubts: [nothingToCompare] })
 })
+
+test('a time in an unknown format is a doubt only if it has changed, and hides no loss', () => {
+  const before = { ...lab, synchronized: '20/06/2021 18:39' }
+  expect(compareInventories([before], [before])).toEqual({ lost: [], doubts: [] })
+  expect(compareInventories([before], [{ ...lab, synchronized: '01/07/2021 08:00', licences: [licence(0)] }])).toEqual({
+    lost: ['Lab: Enhanced: 3 in use before, 0 now'],
+    doubts: [
+      'Lab: the last synchronization was 20/06/2021 18:39 and is 01/07/2021 08:00, in a format that Haywire does not know',
+    ],
+  })
+})
