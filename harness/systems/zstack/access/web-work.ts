@@ -48,7 +48,11 @@ export function vmShown(gui: ZstackGui, names: string[], signal: AbortSignal): P
 /** Reads the URL and status of the image server and of the primary storage. */
 export async function storagesIn(gui: ZstackGui, signal: AbortSignal): Promise<{ url: string; ready: string }[]> {
   const { backupStorage, primaryStorage, hardware, urlColumn, statusColumn } = gui.wording
-  const storages = [backupStorage, primaryStorage].map(entry => ({ entry: anyOf(entry), below: anyOf(hardware) }))
+  const storages = [backupStorage, primaryStorage].map(entry => ({
+    name: entry[0],
+    entry: anyOf(entry),
+    below: anyOf(hardware),
+  }))
   const rows = (seen: Seen) =>
     seen.rows({ url: anyOf(urlColumn), ready: anyOf(statusColumn) })?.filter(({ url }) => url !== '')
   const found = []
@@ -65,7 +69,7 @@ export async function storagesIn(gui: ZstackGui, signal: AbortSignal): Promise<{
           )
         },
         signal,
-        `the page ${String(place.entry)}`,
+        `the page ${place.name}`,
       ),
     )
   return found.flat()
