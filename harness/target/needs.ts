@@ -134,6 +134,7 @@ const zstack = [
   'vms-page',
   'zsha-configuration',
   'zsha-status',
+  'zsha-version',
 ] as const
 
 const expressway = [

@@ -53,6 +53,7 @@ const readers: Readers[] = [
     product: 'zstack',
     files: 'access/{web-work,printed-status}.ts',
     pattern: exported,
+    through: { printedStatus: 'statusOrigin' },
     leftOut: { 'it changes the cluster': ['changeHosts', 'startVm', 'setHaSwitch'] },
   },
   { product: 'zstack', files: 'access/gui.ts', pattern: method, leftOut: { 'it shows no state': ['visit', 'close'] } },
