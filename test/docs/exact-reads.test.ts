@@ -59,13 +59,13 @@ test.for(reads.filter(({ source }) => source.absent))('$file tells a stopped nod
   expect([stopped, stray].map(text => judged(read, text).answer)).toEqual([false, null])
 })
 
-/** Sources under `x-…` count where they are used, because they may be incomplete. */
+/** Sources under `x-…` count where they are used, because they may be incomplete. `readings` are no checks. */
 function readsInYaml(text: string, file: string): Read[] {
   return parseAllDocuments(text, { merge: true }).flatMap(document => readsIn(document.toJS(), file))
 }
 
 function readsIn(value: unknown, file: string, key = ''): Read[] {
-  if (typeof value !== 'object' || value === null || key.startsWith('x-')) return []
+  if (typeof value !== 'object' || value === null || key.startsWith('x-') || key === 'readings') return []
   if (!kinds.some(kind => kind in value) || !isExact(value))
     return Object.entries(value).flatMap(([inner, part]) => readsIn(part, file, inner))
   const source = Object.fromEntries(Object.entries(value).filter(([one]) => [...kinds, ...conditionKeys].includes(one)))
