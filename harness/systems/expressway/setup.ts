@@ -5,8 +5,9 @@ import { shownAt } from '../../access/browser/tab.ts'
 import type { Acquaintance, Setup } from '../contract/setup.ts'
 import { ExpresswayConsole } from './access/console.ts'
 import { PeerPages } from './access/pages.ts'
-import { primaryOf } from './access/settings.ts'
+import { clusterSettingsOn, primaryOf } from './access/settings.ts'
 import type { ExpresswayTarget } from './target.ts'
+import { Unreadable } from '../../unreadable.ts'
 
 export const setup: Setup<ExpresswayTarget> = {
   user: 'admin',
@@ -33,7 +34,11 @@ export const setup: Setup<ExpresswayTarget> = {
   },
   async introduce(access, node, signal) {
     const console = new ExpresswayConsole(access)
-    const peers = Object.keys(await console.peers(node, signal))
+    const peers = await console.peers(node, signal).then(Object.keys, async (error: unknown) => {
+      if (!(error instanceof Unreadable)) throw error
+      // `target check` says later how to read their states.
+      return (await clusterSettingsOn(console, node, signal)).peers.map(({ address }) => address)
+    })
     const own = Object.values(access.target.nodes.find(({ name }) => name === node)?.addresses ?? {})
     // The primary may not be among the target's nodes yet.
     const primary = await primaryOf(console, access.target, signal).catch(() => undefined)

@@ -89,6 +89,19 @@ export class ExpresswayConsole {
     )
   }
 
+  /** @internal The same for an answer that was already received. */
+  factsIn<Facts extends Record<string, Fact>>(
+    node: NodeLike,
+    answer: string,
+    facts: Facts,
+    signal?: AbortSignal,
+  ): Promise<Values<Facts>> {
+    return readFacts(
+      facts,
+      textOrigin(this.#at(node, signal), () => Promise.resolve(answer)),
+    )
+  }
+
   /** The ids of the peer's own alarms. Rejects with `Unreadable` unless it lists them, or shows that there are none. */
   async alarms(node: NodeLike, signal?: AbortSignal): Promise<string[]> {
     const ask = async (): Promise<string> => {

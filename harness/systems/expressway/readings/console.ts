@@ -2,13 +2,16 @@
 import { readClock } from '../../shared/service-clock.ts'
 import { reportedCapacity } from '../access/reported-capacity.ts'
 import { inTouchBy, nodeAt, peersIn } from '../peers.ts'
-import { clusterSettingsOn, deniedOn, primaryAddress } from '../access/settings.ts'
+import { deniedOn, primaryAddress } from '../access/settings.ts'
 import type { Kind } from './kind.ts'
 import { oneFact, alarmsResult, listResult, peersResult } from './results.ts'
 import { attemptToRead, Unreadable, unreadableIn } from '../../../unreadable.ts'
 import { softwareVersion } from '../facts/machine.ts'
 import { blocksIn, plain, valuesBelow } from '../parse/wording.ts'
 import { stateIn } from '../facts/peer-states.ts'
+import { clusterSettings } from '../facts/cluster-settings.ts'
+import { statusIn } from '../parse/answer.ts'
+import { parseXConfiguration } from '../parse/xconfiguration.ts'
 
 const console = 'Administrator Guide X15.0, Reference Material, Command Reference'
 
@@ -18,15 +21,19 @@ export const consoleReadings = {
     source: console,
     sameDuringLoss: true,
     async read({ node, console, target, signal }) {
-      const settings = await console.settings(node, 'Alternates', signal)
-      const address = primaryAddress(await clusterSettingsOn(console, node, signal))
+      const answer = await console.enter(node, 'xConfiguration Alternates', signal)
+      const address = primaryAddress(await console.factsIn(node, answer, clusterSettings, signal))
+      const settings = attemptToRead(() => parseXConfiguration(answer))
       const primary = address === undefined ? undefined : nodeAt(address, target)
       return {
         told: `${primary ?? address} is the configuration primary`,
         ...(primary === undefined
           ? { differs: `its primary is ${address ?? 'not set'}, which matches no node of the target` }
           : {}),
-        facts: Object.fromEntries(settings.map(({ path, value }) => [path.join(' '), value])),
+        facts:
+          settings instanceof Unreadable
+            ? { primary: address ?? '' }
+            : Object.fromEntries(settings.map(({ path, value }) => [path.join(' '), value])),
       }
     },
   },
@@ -83,10 +90,11 @@ export const consoleReadings = {
     source: console,
     sameDuringLoss: true,
     async read({ node, console, signal }) {
-      const [unit = {}] = Object.values(await console.status(node, 'SystemUnit', signal))
-      const read = await console.facts(node, 'xStatus SystemUnit', { softwareVersion }, signal)
+      const answer = await console.enter(node, 'xStatus SystemUnit', signal)
+      const read = await console.factsIn(node, answer, { softwareVersion }, signal)
       const version = attemptToRead(() => read.softwareVersion)
-      const facts = leavesOf(unit)
+      const status = attemptToRead(() => statusIn(answer))
+      const facts = status instanceof Unreadable ? {} : leavesOf(Object.values(status)[0])
       return version instanceof Unreadable
         ? { told: 'no version', facts, unreadable: [version] }
         : { told: version, version, facts }
