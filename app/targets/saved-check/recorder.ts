@@ -24,6 +24,12 @@ export class Recorder implements Tape {
   /** all that were read, sent or received */
   readonly secrets = new Set<string>()
   readonly #asked: Asked[] = []
+  readonly #names: string[]
+
+  /** `names` are no secrets, although a load balancer's cookie may have one as its value. */
+  constructor(names: string[]) {
+    this.#names = names
+  }
 
   get position(): number {
     return this.#asked.length
@@ -37,8 +43,9 @@ export class Recorder implements Tape {
       throw error
     })
     const kept = keep(answer)
-    asked.outcome = kept
-    for (const secret of kept.secrets ?? []) if (secret.length >= maskedEverywhereFrom) this.secrets.add(secret)
+    const secrets = (kept.secrets ?? []).filter(secret => !this.#names.includes(secret))
+    asked.outcome = { ...kept, secrets }
+    for (const secret of secrets) if (secret.length >= maskedEverywhereFrom) this.secrets.add(secret)
     return answer
   }
 

@@ -26,7 +26,7 @@ export async function saveCheck(
   check: (witness: Witness) => Promise<void>,
 ): Promise<void> {
   requireWritable(path)
-  const recorder = new Recorder()
+  const recorder = new Recorder(target.nodes.flatMap(({ name, addresses }) => [name, ...Object.values(addresses)]))
   const printed: string[] = []
   let found: Target | undefined
   let ending: SavedCheck['ending'] = { code: exitCodes.pass, message: '' }

@@ -21,7 +21,7 @@ import { untilEnd } from '../../../until-end.ts'
 
 const target = readTargetText(
   Buffer.from(
-    `{ name: lab, system: generic, nodes: [{ container: a }, { container: b }], endpoints: { web: 'http://NODE/' } }`,
+    `{ name: lab, system: generic, nodes: [{ container: server-a }, { container: server-b }], endpoints: { web: 'http://NODE/' } }`,
   ),
   'lab.yaml',
 )
@@ -81,6 +81,17 @@ test("an API's response also answers a probe, unless only one of them has a logi
   expect(await replay(() => probe({ authorization: 'Bearer x' }))).toBe(
     `the saved check has no answer of http://127.0.0.1:${place.port} to: GET /state with a login`,
   )
+})
+
+test('a cookie is masked wherever it occurs, unless it only names a node', async () => {
+  const site = createServer((_, response) =>
+    response.setHeader('set-cookie', ['id=planted-4711; Path=/', 'backend=server-a']).end('planted-4711 at server-a'),
+  )
+  const place = { host: '127.0.0.1', port: await portOf(site) }
+  const { path } = await save(() => exchangeHttp(place, { method: 'GET', path: '/' }, longTimeouts))
+  expect(readSavedCheck(path).exchanges).toMatchObject([
+    { answer: { headers: { 'set-cookie': ['…', '…'] }, body: '[redacted] at server-a' } },
+  ])
 })
 
 describe.skipIf(!findBrowser())('pages', { timeout: 120_000 }, () => {
