@@ -1,5 +1,6 @@
 // Runs slow probes, such as a console command or a page load, one sample at a time on a fixed schedule.
 import { AccessError } from '../access.ts'
+import { Unreadable } from '../unreadable.ts'
 import { now, type RunClock } from '../time/clock.ts'
 import { wireWord } from '../endpoints/wire-error.ts'
 import { rounded, type Emit } from './samples.ts'
@@ -59,6 +60,8 @@ const kinds: Record<AccessError['kind'], string> = {
 
 /** An error in one line, as a sample records it. */
 export function shortly(error: unknown): string {
+  // The node has answered, so this must not read like a broken connection.
+  if (error instanceof Unreadable) return error.message
   if (error instanceof AccessError) return kinds[error.kind]
   return wireWord(error).split('\n')[0] ?? ''
 }

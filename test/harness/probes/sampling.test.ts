@@ -3,7 +3,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { AccessError } from '../../../harness/access.ts'
 import { startClock } from '../../../harness/time/clock.ts'
 import type { SampleEvent } from '../../../harness/history/history.ts'
-import { sampleEvery } from '../../../harness/probes/sampling.ts'
+import { isSilence, sampleEvery, shortly } from '../../../harness/probes/sampling.ts'
+import { Unreadable } from '../../../harness/unreadable.ts'
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'hrtime'] })
@@ -57,3 +58,8 @@ async function looked(times: number, observe: () => Promise<unknown>): Promise<S
   stop.abort()
   return samples
 }
+
+test('an answer that Haywire does not understand is no sign of a lost node', () => {
+  const errors = [new Unreadable('it shows "Impaired"'), new AccessError('broken', 'closed')]
+  expect(errors.map(error => isSilence(shortly(error)))).toEqual([false, true])
+})
