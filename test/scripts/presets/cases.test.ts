@@ -12,8 +12,8 @@ interface Service {
   extends?: object
 }
 
-test('only DRBD has no case, because containers share one kernel', () => {
-  expect([...shippedPaths().keys()].filter(name => !caseNames().includes(name))).toEqual(['drbd'])
+test('only DRBD, which needs its own kernel, and zsha2, which cannot be had, have no case', () => {
+  expect([...shippedPaths().keys()].filter(name => !caseNames().includes(name))).toEqual(['drbd', 'zsha2'])
 })
 
 test.for(caseNames())('%s goes through a power loss and a partition with the minimal target', name => {
