@@ -34,7 +34,8 @@ export function runInLab(
 ): Promise<Ran> {
   const start = [`${folder}/${system}/start`, ...(broken === undefined ? [] : ['--broken', broken])]
   const run = [...haywire, 'run', ...scenarios, '--json'].join(' ')
-  const own = `${run} --target "$LAB/target.yaml" --yes "$(sed -n 's/^name: //p' "$LAB/target.yaml")"`
+  // Its locks and unhealed runs go away with the lab, and cannot block the next run.
+  const own = `XDG_STATE_HOME="$LAB/state" ${run} --target "$LAB/target.yaml" --yes "$(sed -n 's/^name: //p' "$LAB/target.yaml")"`
   const stage = stageOf(system, broken) + (seed && `, seed ${seed}`)
   return shown(stage, {
     stdout: 'pipe',
