@@ -24,19 +24,29 @@ export function secretsInTarget(target: Target): string[] {
     written.push(secret.replace(/^\\?["']|\\?["']$/g, ''))
     return mask
   }
-  for (const text of textsIn(target)) replaceSecrets(text, note)
-  const isLiteral = (text: string): boolean => isDistinctive(text) && /^[\w+][\w+/=.@#!%^*~-]*$/.test(text)
+  for (const text of textsIn(target)) {
+    replaceSecrets(text, note)
+    maskedParameters(text, note)
+    for (const [, cookies = ''] of text.matchAll(/(?:\bcookie: *| (?:-b|--cookie) +["']?)([^"'\n]+)/gi))
+      for (const [value] of cookies.matchAll(/(?<==)[^\s;]+/g)) note(value)
+  }
+  const isLiteral = (text: string): boolean => isDistinctive(text) && /^[\w+][\w+/=.@#!%^*~?-]*$/.test(text)
   return [...allSecretsOf(target), ...written.filter(isLiteral), ...namedSecretsIn(target)]
 }
 
-/** The headers and variables whose names are those of secrets, and that have a value instead of a reference. */
+/** The headers, variables and fields of a request that are named as secrets, and have a value instead of a reference. */
 function namedSecretsIn(part: unknown): string[] {
   if (typeof part !== 'object' || part === null) return []
-  const { headers, env } = part as Partial<Record<'headers' | 'env', object>>
-  const own = Object.entries<unknown>({ ...headers, ...env }).flatMap(([name, value]) =>
-    isSecretName(name) && typeof value === 'string' && !/^(?:env|file|secret):|\$/.test(value) ? value : [],
-  )
-  return [...own, ...Object.values(part).flatMap(namedSecretsIn)]
+  const { headers, env, body } = part as { headers?: object; env?: object; body?: unknown }
+  const sent = secretFieldsIn(typeof body === 'string' ? jsonIn(body) : body).filter(isDistinctive)
+  const own = [...secretFieldsIn({ ...headers, ...env }), ...sent]
+  const isReference = (value: string): boolean => /^(?:env:|file:|secret:|\$)|\$\{?HAYWIRE_/.test(value)
+  return [...own.filter(value => !isReference(value)), ...Object.values(part).flatMap(namedSecretsIn)]
+}
+
+function secretFieldsIn(data: unknown, name = ''): string[] {
+  if (typeof data === 'string') return isSecretName(name) ? [data] : []
+  return Object.entries(Object(data) as object).flatMap(([key, part]) => secretFieldsIn(part, key))
 }
 
 /** A request may have a secret in another form, such as its hash. A recording and a replay mask it alike. */
@@ -104,7 +114,7 @@ function isInColumn({ box, path }: Phrase, head: Phrase): boolean {
   return isInTable && box.y > head.box.y && middle > head.box.x && middle < head.box.x + head.box.width
 }
 
-const sessionName = /(?:cookie|authorization|sess(?:ion)?[ _-]?(?:id|uuid)?|\bsid|\bjwt|[cx]srf|\bauth|ticket)$/i
+const sessionName = /(?:cookie|authorization|sess(?:ion)?[ _-]?(?:id|uuid)?|\bsid|\bjwt|[cx]srf|\bauth|\bpwd|ticket)$/i
 
 /** In a list of settings, `key` is the name of one. */
 function isSecretName(name: string): boolean {
@@ -112,9 +122,9 @@ function isSecretName(name: string): boolean {
 }
 
 /** In a URL or a form. */
-function maskedParameters(text: string): string {
+function maskedParameters(text: string, masked = (_secret: string): string => mask): string {
   return text.replace(/((?:^|[?&;])([\w.-]{1,40})=)[^\s&;#"'<>]+/g, (whole, start: string, name: string) =>
-    isSecretName(name) ? start + mask : whole,
+    isSecretName(name) ? start + masked(whole.slice(start.length)) : whole,
   )
 }
 

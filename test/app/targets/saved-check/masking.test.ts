@@ -1,7 +1,15 @@
 // What a saved check masks in answers and pages, and that the rest still parses.
 import { expect, test } from 'vitest'
-import { maskedAnswer, maskedAsk, maskedPage, maskedText } from '../../../../app/targets/saved-check/masking.ts'
+import {
+  maskedAnswer,
+  maskedAsk,
+  maskedPage,
+  maskedText,
+  secretsInTarget,
+  without,
+} from '../../../../app/targets/saved-check/masking.ts'
 import type { Phrase } from '../../../../harness/access/browser/phrases.ts'
+import type { Target } from '../../../../harness/target/target.ts'
 
 test.for([
   ['{"access_token":"abc","token_type":"Bearer","ttl":5}', '{"access_token":"…","token_type":"Bearer","ttl":5}'],
@@ -78,4 +86,28 @@ test('on a page, it masks by the name of a field, the label before a value, and 
       .map(({ text }) => text)
       .join('|'),
   ).toBe('Change password|Logout|…|ldap-1|Client Secret|…|Token|Expires|…|in 30 days')
+})
+
+const savedForm = (source: object): object =>
+  without(secretsInTarget({ nodes: [], checks: { source } } as unknown as Target), source)
+
+test.for([
+  { url: 'https://vip/status?auth=planted4711' },
+  { url: 'https://vip/status?sid=planted4711&page=2' },
+  { command: "curl -H 'Cookie: lang=en; id=planted4711' localhost" },
+  { command: 'curl -b id=planted4711 localhost' },
+  { command: "status --api-key 'planted?4711'" },
+  { body: '{"login": {"user": "admin", "password": "planted & 4711"}}' },
+  { body: { pwd: 'planted4711', api_key: 'planted4712' } },
+  { headers: { 'X-Key': 'planted$4711' } },
+  { env: { PGPASSWORD: 'planted$4711' } },
+])('a secret that is written in the target is masked: %j', source => {
+  expect(JSON.stringify(savedForm(source))).toMatch(/^(?!.*(?:planted|471)).*\[redacted\]/)
+})
+
+test.for([
+  { command: 'curl -b /tmp/cookies "localhost/?node=primary-node&sid=$(cat /run/session)"' },
+  { body: { auth: 'basic', password: 'file:./password' }, headers: { Authorization: 'Bearer $HAYWIRE_TOKEN' } },
+])('a reference or a setting stays: %j', source => {
+  expect(savedForm(source)).toEqual(source)
 })
