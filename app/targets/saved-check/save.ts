@@ -64,7 +64,8 @@ export async function saveCheck(
 function requireWritable(path: string): void {
   try {
     const exists = existsSync(path)
-    const isOwn = (): boolean => /^\{\s*"format": /.test(readFileSync(path, 'latin1'))
+    // The record of an acceptance report starts with its format too.
+    const isOwn = (): boolean => /^\{\s*"format": \d+,\s*"haywire": /.test(readFileSync(path, 'latin1'))
     if (exists && statSync(path).size > 0 && !isOwn()) throw new Error('it exists, and is no saved check')
     accessSync(exists ? path : dirname(path), constants.W_OK)
   } catch (cause) {

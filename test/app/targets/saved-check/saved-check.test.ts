@@ -216,3 +216,13 @@ test('--save replaces no other kind of file, and says so before it logs in', asy
     0,
   ])
 })
+
+test("--save replaces an earlier check, but not an acceptance report's record", async () => {
+  const { saved, write } = await startLab()
+  const record = JSON.stringify({ format: 1, document: 'HA-1', haywire: '1.0.0' }, null, 2)
+  writeFileSync(saved, record)
+  expect([(await check(write(), '--save', saved)).code, readFileSync(saved, 'utf8')]).toEqual([2, record])
+  truncateSync(saved)
+  await check(write(), '--save', saved)
+  expect((await check(write(), '--save', saved)).code).toBe(0)
+})
