@@ -30,24 +30,30 @@ export function valuesBy({ means = {}, ...source }: OwnReading, fact: FactName, 
   if (selected.length === 0 && fact.isList && meant.includes(emptyList)) return []
   if (answer !== true) throw new Unreadable(`it ${problem}`)
   const values = selected.map(value => translated(value, means, fact))
-  return fact.isList ? values : [onlyOne(values)]
+  return listOf(values, fact)
 }
 
 function selects(source: Source): boolean {
   return hasSelector(source) || source.extract !== undefined
 }
 
-function valuesShown(meant: string[], means: Record<string, string[]>, { isList }: FactName): string[] {
+function valuesShown(meant: string[], means: Record<string, string[]>, fact: FactName): string[] {
   if (meant.length === 0) throw new Unreadable(`it shows none of ${sayNames(Object.values(means).flat())}`)
-  if (!isList || meant.includes(emptyList)) onlyOne(meant)
-  return isList ? meant.filter(value => value !== emptyList) : meant
+  return listOf(meant, fact)
 }
 
-function translated({ text, doubt }: Value, means: Record<string, string[]>, { values }: FactName): string {
+/** The word for an empty list is no item of it. */
+function listOf(values: string[], { isList }: FactName): string[] {
+  if (isList && !values.includes(emptyList)) return values
+  const value = onlyOne(values)
+  return isList ? [] : [value]
+}
+
+function translated({ text, doubt }: Value, means: Record<string, string[]>, { values, isList }: FactName): string {
   if (doubt !== undefined) throw new Unreadable(`the value ${sayText(text)} ${doubt}`)
   const said = inOneLine(text)
   const meant = Object.keys(means).find(value => means[value]?.some(word => inOneLine(word) === said)) ?? said
-  if (values && !values.includes(meant))
+  if (values && !values.includes(meant) && !(isList && meant === emptyList))
     throw new Unreadable(`it shows ${sayText(text)}, which \`means\` does not list`)
   return meant
 }
