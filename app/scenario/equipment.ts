@@ -141,8 +141,8 @@ function stepToolsFor({ scenario, session, timing, target, limit, pauses, cleanu
 
 function openSystem(tools: Controls & FaultTools & StepTools): Promise<Opened<unknown>> {
   const { session, limit, story, facts, clients, leftovers, power, live } = tools
-  const opening: Promise<Opened<unknown>> = session.system.open({
-    cluster: clusterFor(tools, async () => resolveDoubt(await opening, tools)),
+  const opening = session.system.open({
+    cluster: clusterFor(tools),
     story,
     browser: session.browser,
     workload: clients.load,
@@ -156,10 +156,11 @@ function openSystem(tools: Controls & FaultTools & StepTools): Promise<Opened<un
     returnedEarly: () => power?.returnedEarly ?? [],
     isRejoining: node => phaseAt(live.read(), Infinity, node).name === 'rejoining',
   })
+  story.requireKnownState = async () => resolveDoubt(await opening, tools)
   return opening
 }
 
-/** After an unreadable assertion, a further fault could hit the last good node. Only a healthy cluster gets one. */
+/** After an unreadable assertion, a fault or an action could hit the last good node, so it needs a healthy cluster. */
 async function resolveDoubt(
   opened: Opened<unknown>,
   { scenario, session, story, limit: { signal } }: Controls & StepTools,
@@ -174,13 +175,13 @@ async function resolveDoubt(
 }
 
 /** Each round of faults waits for the recovery from the last one, and is refused if the cluster has failed already. */
-function clusterFor(tools: Controls & FaultTools & StepTools, requireKnownState: () => Promise<void>): Cluster {
-  const { scenario, session, timing, target, leasePace, leases, losses, recovery } = tools
+function clusterFor(tools: Controls & FaultTools & StepTools): Cluster {
+  const { scenario, session, story, timing, target, leasePace, leases, losses, recovery } = tools
   const holds = new Holds(tools)
   return new Cluster(target, session.access, {
     async inject(fault, options) {
       if (scenario.checksNeedingFault) throw new Error(faultDespiteNone)
-      await requireKnownState()
+      await story.requireKnownState()
       if (leases.open === 0 && !options?.atOnce) await recovery.beforeFault(() => judgeEarlierRounds(tools))
       else if (!options?.atOnce) await recovery.confirm()
       const deadline = timing.deadlineOf(fault, options, leasePace?.usualLength)

@@ -80,6 +80,8 @@ export class Story {
   sourceSteps: (cluster: StepCluster) => SourceSteps = () => noSourceSteps
   /** @internal Why the cluster's state is in doubt: an assertion was unreadable, and the scenario has gone on. */
   doubt: Error | undefined
+  /** @internal Rejects with the doubt, unless the cluster proves to be healthy. */
+  requireKnownState: () => Promise<void> = () => Promise.resolve()
   readonly #history: HistoryWriter
   readonly #evidence: EvidenceFolder
   readonly #scenario: string
@@ -179,6 +181,7 @@ export class Story {
    */
   async expect<T>(title: string, expectation: Expectation<T>): Promise<T | undefined> {
     requireExpectation(title, expectation)
+    if (expectation.action && this.doubt) await this.requireKnownState()
     const check = resolveId('check', expectation.check, this.#checks)
     const { expected, rows, within, for: duration, needs = [], action, recorded } = expectation
     const step = this.#next()

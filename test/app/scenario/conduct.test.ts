@@ -403,6 +403,19 @@ test('after an unreadable assertion, a cluster that is not healthy gets no furth
   expect(run.access.done).toEqual(['primary-node: power off', 'primary-node: power on'])
 })
 
+test.for([true, false])('after an unreadable assertion, an action needs a healthy cluster: %s', async isWell => {
+  let [isHealthy, hasActed] = [true, false]
+  const look = async () => ({ value: (hasActed = true), satisfied: true, observed: 'done' })
+  simulateTime()
+  const body = betweenLosses(async story => {
+    isHealthy = isWell || story.dryRun
+    await story.expect('the page', unreadablePage)
+    await story.expect('restart', { ...unreadablePage, look, acts: true, action: { name: 'run', on: 'primary' } })
+  })
+  const result = await conduct({ ...body, limit: '10min' }, session({ healthy: () => isHealthy }))
+  expect([result.verdict, hasActed]).toEqual(['inconclusive', isWell])
+})
+
 test('an assertion whose facts are all under notChecked is named, and does not wait', async () => {
   const run = session()
   const look = () => Promise.reject(new Unreadable('the state is not checked: gone', { isLeftOut: true }))
