@@ -1,6 +1,7 @@
 // Reads the entries of a system's table, without changing anything.
 import { AccessError, type Access } from '../../harness/access.ts'
 import type { KeptBrowser } from '../../harness/access/browser/browser.ts'
+import { redactorFor } from '../../harness/access/secrets.ts'
 import { NoteTaker } from '../../harness/scenario/steps/notes.ts'
 import { targetReadings } from '../../harness/systems/index.ts'
 import type { ReadingResult, Reading } from '../../harness/systems/contract/reading.ts'
@@ -75,7 +76,9 @@ export async function readAll(
       },
     )
     const unread = unreadable.filter(({ isLeftOut }) => !isLeftOut).map(unreadOf)
-    const shown = seen.differs === undefined ? undefined : taker.notes.at(-1)?.text()
+    const last = seen.differs === undefined ? undefined : taker.notes.at(-1)
+    // A note is masked only by patterns, because a run redacts the target's secrets from its files later.
+    const shown = last && redactorFor(target)(last.text())
     const finding = { ...subject, ...seen, ...(unread.length > 0 && { unreadable: unread }), ...(shown && { shown }) }
     found(finding)
     return finding
