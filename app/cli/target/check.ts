@@ -106,7 +106,8 @@ async function testTarget(target: Target, file: string, options: Options, print:
   const read = healthy || isOnlyWording ? await readInPeace(target, print) : nothingRead
   // What a broken cluster shows must not end up in the file.
   const { readings, accepted } = healthy ? read : { ...read, accepted: nothingRead.accepted }
-  for (const line of [...describeVersions(target, readings), ...describeRepairs(findings, readings)]) print(line)
+  for (const line of [...describeVersions(target, readings), ...describeRepairs(findings, readings, accepted)])
+    print(line)
   const proposals = describeAccepted(accepted)
   if (proposals.length > 0) {
     if (accept) writeAccepted(file, accepted)
