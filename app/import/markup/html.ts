@@ -5,8 +5,10 @@ import { linkText, type Findings } from './findings.ts'
 
 const blocks = new Set('p div br hr ol ul li pre blockquote table tr figure h1 h2 h3 h4 h5 h6'.split(' '))
 const struck = new Set(['s', 'del', 'strike'])
-const others = 'a b strong i em u ins span font code tt sub sup mark img thead tbody tfoot th td colgroup col link meta'
+const others = 'a b strong i em u ins span font code tt sub sup mark img thead tbody tfoot th td colgroup col'
 const known = new Set([...blocks, ...struck, ...others.split(' ')])
+/** Pasted text brings these. Other such tags are XML, as is libvirt's `<link state='down'/>`. */
+const pasted = /^<(?:link\s[^>]*\b(?:rel|href)|meta\s[^>]*\b(?:charset|content))=/i
 /** TestRail damages attributes, as in `<li margin: 0;">`. */
 const tagOrSign = /<\/?([a-z][a-z\d]*)(?:(\s[^<>=]*(?:=[^<>]*|"))|\s*)\/?>|<|&(?!#?\w+;)/gi
 
@@ -70,6 +72,7 @@ function withTextEscaped(html: string): string {
   const paired = namesAfter(/<([a-z\d]+)[\s>]/gi).intersection(namesAfter(/<\/([a-z\d]+)>/gi))
   return html.replace(tagOrSign, (found, written: string = '', attributes?: string) => {
     const name = written.toLowerCase()
+    if (pasted.test(found)) return found
     if (known.has(name) && (paired.has(name) || attributes || name === 'br' || name === 'hr')) return found
     return found === '&' ? '&amp;' : `&lt;${found.slice(1)}`
   })

@@ -38,7 +38,8 @@ const shared: Rule[] = [
   [/!\[[^\]\n]{0,300}\]\([^)\n]{1,2000}\)/g, picture],
   escapes,
   [/^\|(?: ?:?-+:? ?\|)+$/gm, nothing],
-  [/^(\|\|.*|\|.*\|)$/gm, (_, row = '') => cellsIn(row).join(' | ')],
+  // Not the `|| exit 1` that continues a command.
+  [/^(\|\|.*\|.*|\|.+\|)$/gm, (_, row = '') => cellsIn(row).join(' | ')],
   // Chinese has no spaces around a mark.
   [pattern(String.raw`(?<![\w*/])\*\*\*?(?![\s*/.])([^\n]{0,300}?[^\s*/])\*\*\*?(?![\w*/])`), inner],
   [pattern(String.raw`${opens}\*(?!\*)${words}(?<!\*)\*${closes}`), inner],

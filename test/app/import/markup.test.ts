@@ -27,6 +27,8 @@ describe.for([
     'Promoted: [ fw-a ] [a|b] list[0](x) [::1]:80',
     'curl "http://vip/?a=1&copy=2&lt=3"',
     'ps | grep x || true',
+    'pcs status\n|| exit 1',
+    "<interface><link state='down'/><meta name='x'/></interface>",
     'pid=`pidof x`',
     'It works! See a.png!',
     'two  spaces',
