@@ -48,6 +48,8 @@ await script(async () => {
   const options = { reworded: { type: 'string' }, from: { type: 'string', default: '1' } } as const
   const { values, positionals: systems } = parseArgs({ options, allowPositionals: true })
   const seeds = Array.from({ length: Number(values.reworded ?? 0) }, (_, index) => Number(values.from) + index)
+  if (values.reworded !== undefined && !(seeds.length > 0 && seeds.every(Number.isInteger)))
+    throw new Error('--reworded and --from need whole numbers, as in --reworded 200 --from 17')
   const counts = await (values.reworded === undefined ? tryAll(systems) : tryRewordings(readTries(), seeds))
   return { code: Math.min(counts.failed, 1), counts }
 })
