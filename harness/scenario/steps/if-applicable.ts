@@ -2,6 +2,7 @@
 import { AccessError } from '../../access.ts'
 import { message, nested } from '../../message.ts'
 import { textOf } from '../../text/error-text.ts'
+import { Unreadable } from '../../unreadable.ts'
 import type { Expectation, Story } from './story.ts'
 
 export type Finding =
@@ -46,5 +47,5 @@ export function unless(wrong: string[], otherwise: string): Finding {
 
 /** A failure of Haywire's own access is left to the assertion, which tries again and reports it. */
 function asUnreadable(error: unknown): Finding | undefined {
-  return error instanceof AccessError ? undefined : { unreadable: textOf(error) }
+  return error instanceof AccessError && !(error instanceof Unreadable) ? undefined : { unreadable: textOf(error) }
 }
