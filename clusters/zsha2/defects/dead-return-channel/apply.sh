@@ -1,6 +1,10 @@
 #!/bin/sh
 set -eu
-conf=/etc/mysql/mariadb.conf.d/60-pair.cnf
-test -f $conf
-# Enough to wait for the peer's first start.
-echo 'master_retry_count = 4' >> $conf
+monitor=/usr/local/bin/zstack-hamon
+grep -q '^while :; do$' $monitor
+sed -i '/^while :; do$/r /dev/stdin' $monitor << 'END'
+  case $(replication | field Slave_IO_Running) in
+    Yes) has_replicated=true ;;
+    Connecting) [ -z "${has_replicated-}" ] || mariadb -e 'stop slave' ;;
+  esac
+END
