@@ -86,3 +86,9 @@ export function alternatives(all: readonly string[]): string {
     .map(word => word.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`).replaceAll(/\s+/g, String.raw`\s+`))
     .join('|')
 }
+
+/** The inverse of `alternatives`, for messages. Undefined if the pattern is more than a choice of words. */
+export function wordsAmong(pattern: string): string[] | undefined {
+  const words = pattern.split('|').map(word => word.replaceAll(String.raw`\s+`, ' ').replaceAll(/\\(.)/g, '$1'))
+  return alternatives(words) === pattern ? words : undefined
+}

@@ -10,6 +10,8 @@ export interface Fact<Value = unknown, Raw = string> {
   values?: readonly string[]
   /** it may have any number of values; by default it has exactly one */
   isList?: true
+  /** no scenario can run without it, so `notChecked` is no repair */
+  isRequired?: true
   /** a selector for the documented output, which messages offer as a pattern: `field: Current Version` */
   example?: string
   /** Reads it as the product's documents word it. Throws `Unreadable` unless it is certain. */
@@ -19,4 +21,4 @@ export interface Fact<Value = unknown, Raw = string> {
 }
 
 /** What the target file and the manual need to know of a fact. */
-export type FactName = Pick<Fact, 'name' | 'called' | 'values' | 'isList' | 'example'>
+export type FactName = Pick<Fact, 'name' | 'called' | 'values' | 'isList' | 'isRequired' | 'example'>

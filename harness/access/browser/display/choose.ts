@@ -1,4 +1,5 @@
 // Chooses the one control that an action names. If there is none, or more than one, it says what the page offers.
+import { wordsAmong } from '../../../text/words.ts'
 import type { TextPattern } from '../page-query.ts'
 import { bareName, exactName, wholeName, type Control } from './controls.ts'
 import type { Display } from './display.ts'
@@ -221,5 +222,6 @@ function isSame({ part, row }: Control, other: Control): boolean {
 }
 
 function say(name: TextPattern): string {
-  return typeof name === 'string' ? JSON.stringify(name) : String(name)
+  const names = typeof name === 'string' ? [name] : wordsAmong(name.source)
+  return names?.map(one => JSON.stringify(one)).join(' or ') ?? String(name)
 }

@@ -20,6 +20,7 @@ export const clusterSettings: { peers: Fact<ListedPeer[]>; primary: Fact<number>
     name: 'cluster-settings.peers',
     called: 'the peer list in `xConfiguration Alternates`',
     isList: true,
+    isRequired: true,
     example: String.raw`extract: 'Peer \d Address: "(.+)"'`,
     builtIn(answer) {
       // A peer that was reset may have no such settings.
@@ -33,6 +34,7 @@ export const clusterSettings: { peers: Fact<ListedPeer[]>; primary: Fact<number>
   primary: {
     name: 'cluster-settings.primary',
     called: 'the number of the primary in `xConfiguration Alternates`',
+    isRequired: true,
     example: String.raw`extract: 'ConfigurationPrimary: "?(\d)'`,
     builtIn: answer => countIn(onlyValue(primariesIn(parseXConfiguration(answer)), 'ConfigurationPrimary')),
     of: ([number = '']) => countIn(number),

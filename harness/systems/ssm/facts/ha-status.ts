@@ -38,6 +38,7 @@ const role: StatusFact<Replication['role']> = {
   name: 'ha-status.role',
   called: 'the role of the database',
   values: ['master', 'slave', 'down'],
+  isRequired: true,
   builtIn: roleIn,
   of: onlyValue,
 }

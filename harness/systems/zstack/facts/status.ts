@@ -31,6 +31,7 @@ export function statusFacts(target: Named, { namesRenamed = false } = {}): Statu
       ...nodes,
       name: `${statusRead}.vm-node`,
       called: 'the node that runs the management VM',
+      isRequired: true,
       example: String.raw`extract: '(\S+) : running'`,
       builtIn: sections => called(runningCopies(sections, target), target),
     },

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Fact } from '../../../../../harness/systems/contract/fact.ts'
 import { readFacts, textOrigin } from '../../../../../harness/systems/shared/facts/read-facts.ts'
+import { repairFor } from '../../../../../harness/systems/shared/facts/repair.ts'
 import { ownReading } from '../../../../../harness/target/keys/readings.ts'
 import type { Target } from '../../../../../harness/target/target.ts'
 import { attemptToRead, ifChecked, Unreadable, unreadableIn } from '../../../../../harness/unreadable.ts'
@@ -70,6 +71,12 @@ test('one unreadable fact leaves the other readable, and says which lines to add
       ],
     ],
   ])
+})
+
+test('a fact that every scenario needs is not offered for notChecked', () => {
+  const repair = repairFor({ ...role, isRequired: true }, 'Function: primary', { isReplaced: false })
+  expect(repair).toContain('Every scenario needs it.')
+  expect(repair).not.toContain('notChecked')
 })
 
 const means = { master: 'primary', slave: ['replica', 'standby'] }
