@@ -1,5 +1,5 @@
 // Finds and launches a headless Chromium or Chrome.
-import { accessSync, constants, existsSync, rmSync } from 'node:fs'
+import { accessSync, constants, existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { delimiter, isAbsolute, join } from 'node:path'
 import type { Browser, BrowserType, LaunchOptions } from 'playwright-core'
@@ -141,16 +141,15 @@ async function processesOf(browser: Browser): Promise<number[]> {
   }
 }
 
-/** Playwright and Chromium both create their folders in TMPDIR. */
+/** Only a persistent context lets us choose where the profile goes. Pages get contexts of their own. */
 async function launchIn(folder: string, options: LaunchOptions): Promise<Browser> {
-  const usual = process.env.TMPDIR
-  process.env.TMPDIR = folder
-  try {
-    return await chromium().launch(options)
-  } finally {
-    if (usual === undefined) delete process.env.TMPDIR
-    else process.env.TMPDIR = usual
-  }
+  const context = await chromium().launchPersistentContext(mkdtempSync(join(folder, 'profile-')), {
+    ...options,
+    artifactsDir: join(folder, 'artifacts'),
+  })
+  const browser = context.browser()
+  if (!browser) throw new AccessError('missing', 'Playwright did not return the browser that it launched')
+  return browser
 }
 
 function optionsFor(executablePath: string, folder: string): LaunchOptions {

@@ -101,7 +101,8 @@ describe.skipIf(noBrowser)('a GUI login', { timeout: 120_000 }, () => {
   // A test's servers end with it, so a later logout could only wait for its timeout.
   afterEach(async () => {
     browser.farewells.clear()
-    for (const context of (await browser.launched()).contexts()) await context.close()
+    const [, ...opened] = (await browser.launched()).contexts()
+    for (const context of opened) await context.close()
   })
 
   test.each(Object.keys(visitors))('%s does not send a rejected password again', async system => {
