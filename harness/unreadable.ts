@@ -6,7 +6,7 @@ export interface UnreadableOptions extends ErrorOptions {
   fact?: string | undefined
   /** the output, and the lines that would make it readable */
   repair?: string | undefined
-  /** it is listed under `notChecked`, so nothing may wait for it or judge it */
+  /** it is not checked, as if listed under `notChecked`, so nothing may wait for it or judge it */
   isLeftOut?: boolean | undefined
 }
 
@@ -23,6 +23,11 @@ export class Unreadable extends AccessError {
     this.repair = repair
     this.isLeftOut = isLeftOut
   }
+}
+
+/** Ends a step as not checked instead of inconclusive, for example because only a wording differs from the manual. */
+export function notChecked(why: string): Unreadable {
+  return new Unreadable(why, { isLeftOut: true })
 }
 
 /** An `Unreadable` as results have it. */
@@ -80,4 +85,10 @@ export function unreadableIn(value: unknown): Unreadable[] {
   if (typeof value !== 'object' || value === null) return []
   const fields = Object.keys(value).map(key => attemptToRead(() => (value as Record<string, unknown>)[key]))
   return [...new Set(fields.flatMap(field => (field instanceof Unreadable ? field : unreadableIn(field))))]
+}
+
+/** Throws if a field of this value, at any depth, is unreadable. One that is not checked is accepted. */
+export function requireReadable(value: unknown): void {
+  const doubt = unreadableIn(value).find(({ isLeftOut }) => !isLeftOut)
+  if (doubt) throw doubt
 }

@@ -9,7 +9,7 @@ import { recorded, sampleConsole, type ConsoleSample } from './probes/console.ts
 import { samplePage, type PageSample } from './probes/page.ts'
 import { primaryOf } from './access/settings.ts'
 import type { ExpresswayTarget } from './target.ts'
-import { attemptToRead, ifChecked, Unreadable, unreadableIn } from '../../unreadable.ts'
+import { attemptToRead, ifChecked, requireReadable, Unreadable } from '../../unreadable.ts'
 
 /**
  * Checks the cluster's health once. The value is the name of the configuration primary. Rejects with `Unreadable` if
@@ -62,11 +62,6 @@ export async function health(
 
 function databaseComplaint(who: string, sample: PageSample): string | undefined {
   return attemptToRead(() => sample.database) ? undefined : `${who} does not show the cluster database as active`
-}
-
-function requireReadable(samples: object): void {
-  const unreadable = unreadableIn(samples).find(({ isLeftOut }) => !isLeftOut)
-  if (unreadable) throw unreadable
 }
 
 /** For a real cluster, this is known only after its consoles have reported it healthy. */

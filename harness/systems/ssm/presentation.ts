@@ -5,7 +5,7 @@ import { presentEndpoint, type Lane, type Presentation } from '../../presentatio
 import { called } from './endpoints.ts'
 import type { HaStatus } from './parse/ha-status.ts'
 import { accounts, registrations } from './workload/writes.ts'
-import { isUnread, unreadable } from './facts/values.ts'
+import { isUnread, marks } from './facts/values.ts'
 
 export const presentation: Presentation = {
   product: 'SSM On-Prem',
@@ -70,7 +70,7 @@ function console({ node = '', value, error }: SampleEvent): Lane {
     return { ...lane, style: 'down', text: message('state.no-console', 'no console'), more: error }
   const { replication } = value as HaStatus
   const { role, peer } = replication ?? {}
-  if (isUnread(replication) || isUnread(role)) return { ...lane, style: 'warning', text: unreadable }
+  if (isUnread(replication) || isUnread(role)) return { ...lane, style: 'warning', text: marks.unreadable }
   if (role === 'master') return { ...lane, style: 'active', text: 'primary' }
   if (role === 'slave')
     return { ...lane, style: 'standby', text: 'standby', upstream: isUnread(peer?.address) ? undefined : peer?.address }

@@ -11,9 +11,9 @@ import type { Kind } from './readings/kind.ts'
 import { haReadings } from './readings/high-availability.ts'
 import { workspaceReadings } from './readings/workspace.ts'
 import { licenceReadings, licensingPrerequisites } from './readings/licences.ts'
-import { unreadableIn, type Unreadable } from '../../unreadable.ts'
+import { ifReadable, unreadableIn, type Unreadable } from '../../unreadable.ts'
 import { haStatusFacts } from './facts/ha-status.ts'
-import { ifReadable, told } from './facts/values.ts'
+import { told } from './facts/values.ts'
 import type { HaStatus } from './parse/ha-status.ts'
 
 const atVip: Record<string, Kind> = {

@@ -13,7 +13,8 @@ import {
   whyUntestable,
 } from './access/own-product.ts'
 import type { OwnProduct, SsmTarget } from './target.ts'
-import { ifReadable, told } from './facts/values.ts'
+import { told } from './facts/values.ts'
+import { ifReadable } from '../../unreadable.ts'
 
 const roles = { master: 'active', slave: 'standby', down: 'without a database' }
 

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../cluster.ts'
 import { unlike } from '../../scenario/steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
-import { attemptToRead, Unreadable, unreadableIn } from '../../unreadable.ts'
+import { attemptToRead, requireReadable, Unreadable } from '../../unreadable.ts'
 import type { ZstackApi } from './access/api.ts'
 import { lacking } from './checks/health.ts'
 import { askConsole, type ZshaWord } from './access/console.ts'
@@ -40,8 +40,7 @@ export async function health(
   const hosts = (await hostsIn(api, signal)).map(host => hostOf(target, host))
   const away = nodes.find(({ name }) => !hosts.some(host => host.node === name && host.status === 'Connected'))
   if (away) return unlike(undefined, `the platform does not show ${away} as connected`)
-  const doubt = unreadableIn(words).find(({ isLeftOut }) => !isLeftOut)
-  if (doubt) throw doubt
+  requireReadable(words)
   return { value: primary, satisfied: true, observed: `${primary} runs the management VM, and all hosts are connected` }
 }
 

@@ -4,7 +4,7 @@ import { message, nested } from '../../../message.ts'
 import { reportedCapacity } from '../access/reported-capacity.ts'
 import { fillWithCalls } from '../workload/full-load.ts'
 import type { Expressway } from './expectations.ts'
-import { Unreadable } from '../../../unreadable.ts'
+import { notChecked } from '../../../unreadable.ts'
 import { systemUnit } from '../access/system-unit.ts'
 import { capacityOf, type Capacity } from '../capacity-tables.ts'
 import type { Platform } from '../facts/machine.ts'
@@ -105,8 +105,6 @@ async function tableFor(
   return (what, peers) => {
     const figure = capacityOf(what, { version, platform, peers })
     if (figure !== undefined) return figure
-    throw new Unreadable(`Haywire has no figure for the ${what} of ${platform} peers with ${version}`, {
-      isLeftOut: true,
-    })
+    throw notChecked(`Haywire has no figure for the ${what} of ${platform} peers with ${version}`)
   }
 }

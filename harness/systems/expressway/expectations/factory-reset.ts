@@ -13,7 +13,7 @@ import type { Expressway } from './expectations.ts'
 import type { XStatus } from '../parse/xstatus.ts'
 import { clusterSettingsOn, deniedOn } from '../access/settings.ts'
 import { systemUnit } from '../access/system-unit.ts'
-import { Unreadable } from '../../../unreadable.ts'
+import { notChecked, Unreadable } from '../../../unreadable.ts'
 import { isBefore } from '../facts/machine.ts'
 import { blocksIn, plain, valuesCalled } from '../parse/wording.ts'
 
@@ -74,8 +74,7 @@ export async function expectAnnounced(
     look: async signal => {
       const overview = await expressway.pagesOf(node).overview(signal)
       const found = words.test(overview)
-      if (isThere && !found && !target.twin)
-        throw new Unreadable('Status > Overview does not mention a factory reset', { isLeftOut: true })
+      if (isThere && !found && !target.twin) throw notChecked('Status > Overview does not mention a factory reset')
       return { value: overview, satisfied: found === isThere, observed: found ? 'a factory reset' : 'none' }
     },
   })

@@ -8,7 +8,7 @@ import type { Expressway } from '../expectations/expectations.ts'
 import { upgrade } from '../expectations/upgrade.ts'
 import type { ProductOptions } from '../../../scenario/product-scenario.ts'
 import { repaired } from '../limits.ts'
-import { Unreadable } from '../../../unreadable.ts'
+import { notChecked } from '../../../unreadable.ts'
 
 /** The scenario options that go with these steps. */
 export const wrongOrderOptions: Omit<ProductOptions, 'system' | 'title'> = {
@@ -47,8 +47,7 @@ export async function upgradeInWrongOrder(expressway: Expressway, { row, remedy 
     look: async signal => {
       const said = await console.enter(peer, 'xStatus Alarm', signal)
       // The id of the alarm has shown the fact, so this can differ only in wording.
-      if (!/manual\s+synchroni[sz]ation/i.test(said))
-        throw new Unreadable('no alarm mentions a manual synchronization', { isLeftOut: true })
+      if (!/manual\s+synchroni[sz]ation/i.test(said)) throw notChecked('no alarm mentions a manual synchronization')
       return { value: said, satisfied: true, observed: 'a manual synchronization' }
     },
   })

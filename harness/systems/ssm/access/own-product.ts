@@ -6,10 +6,11 @@ import { readSecret } from '../../../access/secrets.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { readFacts, textOrigin } from '../../shared/facts/read-facts.ts'
 import { productFacts } from '../facts/product-instance.ts'
-import { changed, ifReadable } from '../facts/values.ts'
+import { changed } from '../facts/values.ts'
 import { parseShowLicenseAll, usingPolicy, type ProductLicensing } from '../parse/show-license-all.ts'
 import type { OwnProduct, ProductAction, SsmTarget } from '../target.ts'
 import { answered } from '../../../access/unanswered.ts'
+import { ifReadable } from '../../../unreadable.ts'
 
 /** Cisco's Smart Agent has the same commands on IOS XE, IOS XR, NX-OS and ASA (LIC222992, steps 4 and 5). */
 const smartAgent: Record<ProductAction, string> = {

@@ -17,7 +17,7 @@ import {
   type ConsoleClaim,
   type Sql,
 } from './readings.ts'
-import { notChecked } from '../facts/values.ts'
+import { marks } from '../facts/values.ts'
 
 const statement =
   'Within the limit after each heal, and until the next fault, one server is active, the standby replicates, the ' +
@@ -44,7 +44,7 @@ const consoles: ConvergenceFacts<ConsoleClaim> = {
   limitMs: gapMs.console,
   wrongOn(node, said) {
     if (!said) return `the console of ${node} did not answer`
-    if (said.role === 'master' && said.unread) return said.unread === notChecked ? undefined : null
+    if (said.role === 'master' && said.unread) return said.unread === marks.notChecked ? undefined : null
     if (said.role === 'master') return said.streaming ? undefined : `${node} had no streaming standby`
     return said.role === 'slave' ? undefined : `${node} was not replicating`
   },

@@ -33,7 +33,7 @@ import {
   whyNoHaPages,
   type Sql,
 } from './readings.ts'
-import { unreadable } from '../facts/values.ts'
+import { marks } from '../facts/values.ts'
 
 /** How long a source's last sample stays valid: a few periods of its probe. */
 const meantMs = { gui: 10_000, console: 15_000, sql: 2500, 'vip-https': 2000, 'vip-arp': 5000 } as const
@@ -146,7 +146,7 @@ export const views: ViewsFacts = {
         missingSamples(
           view,
           `the console of ${node}`,
-          readings.filter(({ value }) => value?.unread !== unreadable),
+          readings.filter(({ value }) => value?.unread !== marks.unreadable),
           gapMs.console,
           [...outOfReach(view, node, readings), ...whileFaulted(view, node)],
         ),

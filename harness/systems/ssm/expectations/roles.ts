@@ -8,7 +8,8 @@ import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { SsmParts } from './parts.ts'
 import { markJudged } from '../../../scenario/steps/notes.ts'
 import { linesAbout, roleLine, sayStatus } from './status-words.ts'
-import { changed, ifReadable, told } from '../facts/values.ts'
+import { changed, told } from '../facts/values.ts'
+import { ifReadable } from '../../../unreadable.ts'
 
 export async function activeServer(ssm: SsmParts, among = ssm.cluster.nodes): Promise<ClusterNode> {
   const roles = await Promise.all(

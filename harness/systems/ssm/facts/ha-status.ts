@@ -1,5 +1,5 @@
 // The facts in `ha_status`, and the status that they make up.
-import { attemptToRead, partlyReadable, Unreadable } from '../../../unreadable.ts'
+import { attemptToRead, ifReadable, partlyReadable, Unreadable } from '../../../unreadable.ts'
 import type { Fact } from '../../contract/fact.ts'
 import { readFacts, type Origin } from '../../shared/facts/read-facts.ts'
 import { quoted } from '../../transcripts/transcript.ts'
@@ -20,7 +20,7 @@ import {
 } from '../parse/ha-status-parts.ts'
 import type { FailedAction, HaStatus, Lag, Replication, Standby } from '../parse/ha-status.ts'
 import { among } from '../parse/wording.ts'
-import { addressOf, ifReadable, onlyValue } from './values.ts'
+import { addressOf, onlyValue } from './values.ts'
 
 type StatusFact<Value> = Fact<Value, StatusText>
 

@@ -13,12 +13,6 @@ export function addressOf(text: string): string {
   return text
 }
 
-/** For a value that no verdict depends on. */
-export function ifReadable<T>(read: () => T): T | undefined {
-  const value = attemptToRead(read)
-  return value instanceof Unreadable ? undefined : value
-}
-
 /** A copy with some fields converted. Unreadable fields stay so. */
 export function changed<T extends object>(value: T, changes: { [Key in keyof T]?: (field: T[Key]) => T[Key] }): T {
   const keys = Object.keys(value) as (keyof T)[]
@@ -27,15 +21,15 @@ export function changed<T extends object>(value: T, changes: { [Key in keyof T]?
 }
 
 /** What a sample or a message has in place of a field. */
-export const [unreadable, notChecked] = ['(unreadable)', '(not checked)']
+export const marks = { unreadable: '(unreadable)', notChecked: '(not checked)' }
 
 export function isUnread(field: unknown): boolean {
-  return field === unreadable || field === notChecked
+  return field === marks.unreadable || field === marks.notChecked
 }
 
 /** A plain copy, with a mark in place of each field that would throw. */
 export function marked(value: unknown): unknown {
-  if (value instanceof Unreadable) return value.isLeftOut ? notChecked : unreadable
+  if (value instanceof Unreadable) return value.isLeftOut ? marks.notChecked : marks.unreadable
   if (Array.isArray(value)) return value.map(marked)
   if (typeof value !== 'object' || value === null) return value
   const fieldOf = (key: string): unknown => attemptToRead(() => (value as Record<string, unknown>)[key])

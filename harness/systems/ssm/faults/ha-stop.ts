@@ -8,8 +8,8 @@ import { commandOn } from '../../../scenario/titles.ts'
 import { SsmConsole } from '../access/console.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { answered } from '../../../access/unanswered.ts'
-import { ifChecked } from '../../../unreadable.ts'
-import { ifReadable, told } from '../facts/values.ts'
+import { ifChecked, ifReadable } from '../../../unreadable.ts'
+import { told } from '../facts/values.ts'
 
 /** A stop demotes the database and stops each resource in turn. A start may have to copy the database. */
 const commandLimitMs = 120_000

@@ -15,7 +15,7 @@ import {
 import type { ProductLicensing } from '../parse/show-license-all.ts'
 import type { SsmTarget } from '../target.ts'
 import { serverAt } from '../access/server-at.ts'
-import { ifReadable } from '../facts/values.ts'
+import { ifReadable } from '../../../unreadable.ts'
 
 interface Registration {
   /** when the product was last seen unregistered, in ms since the epoch */

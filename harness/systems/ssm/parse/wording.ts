@@ -1,6 +1,6 @@
 // Compares what SSM says by its words, whatever their letter case, punctuation and spacing.
 import { isIP } from 'node:net'
-import { Unreadable } from '../../../unreadable.ts'
+import { notChecked, Unreadable } from '../../../unreadable.ts'
 import { sayNames } from '../../../values/selection.ts'
 
 /** `PCSD Status:` becomes `pcsd status`. */
@@ -36,5 +36,5 @@ export function agreed<T extends string>(found: readonly T[], absent: string): T
 
 /** A wording that differs from the document is named as not checked. */
 export function otherWording(what: string, why: string): Unreadable {
-  return new Unreadable(`${what} is not checked: ${why}`, { isLeftOut: true })
+  return notChecked(`${what} is not checked: ${why}`)
 }

@@ -10,10 +10,10 @@ import type { Zstack } from './expectations.ts'
 import { migrate } from '../faults/migrate.ts'
 import { parseMigrate } from '../parse/migrate.ts'
 import { unlike } from '../../../scenario/steps/matching.ts'
-import { attemptToRead, Unreadable } from '../../../unreadable.ts'
+import { attemptToRead, notChecked, Unreadable } from '../../../unreadable.ts'
 import { quoted } from '../../transcripts/transcript.ts'
 import { addressesIn, isError } from '../facts/rows.ts'
-import { notChecked, requireKnownState } from './zsha.ts'
+import { requireKnownState } from './zsha.ts'
 import { answered, completed } from '../../../access/unanswered.ts'
 
 /** The twin's VM has 128 MB of memory, which takes 5 s to copy. The rest is a margin for a busy test host. */

@@ -9,7 +9,7 @@ import { withFile, type ClusterConfiguration } from '../access/cluster-configura
 import type { Zstack } from './expectations.ts'
 import { answered, completed, Unanswered } from '../../../access/unanswered.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
-import { attemptToRead, Unreadable } from '../../../unreadable.ts'
+import { attemptToRead, notChecked, Unreadable } from '../../../unreadable.ts'
 import { quoted } from '../../transcripts/transcript.ts'
 import { isError } from '../facts/rows.ts'
 import { health } from '../health.ts'
@@ -159,11 +159,6 @@ export async function expectRefused(
 /** The poll result of a command that has failed. */
 export function exited(code: number | null, said: string): PollResult<never> {
   return { value: undefined as never, satisfied: false, observed: `it exited ${code}: ${said.trim()}` }
-}
-
-/** Ends a step as not checked, because only the wording differs from the manual. */
-export function notChecked(why: string): Unreadable {
-  return new Unreadable(why, { isLeftOut: true })
 }
 
 /** An error beside exit code 0 is neither a success nor a refusal. */
