@@ -81,7 +81,7 @@ export class Story {
   /** @internal Why the cluster's state is in doubt: an assertion was unreadable, and the scenario has gone on. */
   doubt: Error | undefined
   /** @internal Rejects with the doubt, unless the cluster proves to be healthy. */
-  requireKnownState: () => Promise<void> = () => Promise.resolve()
+  requireKnownState: () => Promise<void> = async () => this.requireNoDoubt()
   readonly #history: HistoryWriter
   readonly #evidence: EvidenceFolder
   readonly #scenario: string
@@ -265,6 +265,11 @@ export class Story {
       if (leftMs > 0) await pause(leftMs, undefined, { signal: this.signal })
       return undefined
     }
+  }
+
+  /** @internal Throws the doubt, even if the cluster is healthy. For a step that needs an earlier assertion to hold. */
+  requireNoDoubt(): void {
+    if (this.doubt) throw this.doubt
   }
 
   /** Without a reason, its check is left out. */

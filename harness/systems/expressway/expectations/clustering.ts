@@ -42,9 +42,8 @@ async function saveOnEach(
 
 /** Saves fields on System > Clustering. Unlike `changeClustering`, it is not a fault and is never undone. */
 export async function save(expressway: Expressway, node: ClusterNode, fields: ClusteringFields): Promise<void> {
-  const { doubt } = expressway.story
   // Clearing all addresses schedules a factory reset.
-  if (doubt && Object.values(fields).every(value => value === '')) throw doubt
+  if (Object.values(fields).every(value => value === '')) expressway.story.requireNoDoubt()
   const said = Object.entries(fields).map(([label, value]) => `${label} = ${value}`)
   await expressway.story.step(
     message('fault.save-on-system-clustering', 'save on System > Clustering of {node}: {fields}', {

@@ -38,7 +38,7 @@ async function expectUpgraded(
   const { cluster, story, timeouts } = expressway
   const { file = '', version = '' } = cluster.target.upgrade ?? {}
   // An upgrade cannot be undone, so it needs a state that was understood.
-  if (story.doubt) throw story.doubt
+  story.requireNoDoubt()
   await haveOptionKey(expressway, node)
   await systemUnit(expressway, node, 'Version', story.signal)
   const before = await ownSettings(expressway, node, story.signal)

@@ -6,7 +6,7 @@ import { shows } from '../../../scenario/steps/matching.ts'
 import type { Entered } from '../access/console.ts'
 import { parseHaTeardown } from '../parse/ha-teardown.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
-import { requireKnownState, type SsmParts } from './parts.ts'
+import type { SsmParts } from './parts.ts'
 import { attemptToRead, Unreadable } from '../../../unreadable.ts'
 import { placeOf, plain } from '../parse/wording.ts'
 import { expectStatus } from './roles.ts'
@@ -16,14 +16,14 @@ export async function enter(ssm: SsmParts, node: ClusterNode, entered: Entered):
 }
 
 export async function tearDown(ssm: SsmParts, node: ClusterNode, rows: string[]): Promise<void> {
-  requireKnownState(ssm)
+  ssm.story.requireNoDoubt()
   ssm.willDestroy(node.name)
   await expectTeardown(ssm, node, 'yes', true, rows)
   ssm.destroyed(node.name)
 }
 
 export async function tearDownCutOff<T>(ssm: SsmParts, node: ClusterNode, cutOff: () => Promise<T>): Promise<T> {
-  requireKnownState(ssm)
+  ssm.story.requireNoDoubt()
   ssm.willDestroy(node.name)
   const entered = teardown('yes')
   return ssm.story.step(

@@ -6,7 +6,6 @@ import type { Ssm } from './expectations.ts'
 import { masterOf, notEnabled, slaveOf } from './shown.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import { Unreadable } from '../../../unreadable.ts'
-import { requireKnownState } from './parts.ts'
 
 /** The two servers in deployment order. Keys are generated on the first, whichever server is active. */
 export function deployedFromTo({ cluster }: Ssm): { first: ClusterNode; second: ClusterNode } {
@@ -47,7 +46,7 @@ export async function expectRefusal(
   node: ClusterNode,
   { called, why, rows, ...entered }: Entered & { called: string; why: string; rows: string[] },
 ): Promise<void> {
-  requireKnownState(ssm)
+  ssm.story.requireNoDoubt()
   const instead = successOf[entered.command] ?? ''
   await ssm.expectDocumented(node, called, await ssm.enter(node, entered), { says: [why], instead, rows })
 }
@@ -55,12 +54,12 @@ export async function expectRefusal(
 /** Provisions the standby, deploys the cluster, and waits until the first server serves and the second replicates. */
 export async function deploy(ssm: Ssm, key: string, rows: string[]): Promise<void> {
   const { first, second } = deployedFromTo(ssm)
-  requireKnownState(ssm)
+  ssm.story.requireNoDoubt()
   await ssm.expectDocumented(second, 'ha_provision_standby', await ssm.enter(second, provision(key)), {
     says: [successOf.ha_provision_standby],
     rows,
   })
-  requireKnownState(ssm)
+  ssm.story.requireNoDoubt()
   await ssm.expectDocumented(first, 'ha_deploy', await ssm.enter(first, { command: 'ha_deploy' }), {
     says: ['Deploying HA cluster', 'Starting Cluster (corosync)', 'Starting Cluster (pacemaker)', successOf.ha_deploy],
     rows,

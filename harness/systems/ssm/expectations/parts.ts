@@ -27,8 +27,3 @@ export interface SsmParts {
   willDestroy: (node: string) => void
   destroyed: (node: string) => void
 }
-
-/** Throws if an earlier assertion was unreadable. Call it before a step that cannot be undone. */
-export function requireKnownState({ story }: Pick<SsmParts, 'story'>): void {
-  if (story.doubt) throw story.doubt
-}

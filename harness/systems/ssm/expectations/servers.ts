@@ -3,7 +3,7 @@ import type { ClusterNode } from '../../../cluster.ts'
 import { message, nested } from '../../../message.ts'
 import { brokenByLinkDown } from '../corosync.ts'
 import { query } from '../access/sql.ts'
-import { requireKnownState, type SsmParts } from './parts.ts'
+import type { SsmParts } from './parts.ts'
 import { storedId } from '../../../history/stored-ids.ts'
 
 /** Pacemaker's exit code for a missing item: CRM_EX_NOSUCH, include/crm/common/results.h. */
@@ -30,7 +30,7 @@ export async function comesBackFromLinkDown(ssm: SsmParts, node: ClusterNode): P
 }
 
 export async function reinstall(ssm: SsmParts, node: ClusterNode): Promise<void> {
-  requireKnownState(ssm)
+  ssm.story.requireNoDoubt()
   await ssm.story.step(message('step.newly-installed-server-in-place', 'reinstall {node}', { node }), async () => {
     const power = ssm.cluster.access.power(node.name)
     if (!power.reinstall) throw new Error(`the power driver of ${node} cannot reinstall it`)

@@ -6,7 +6,7 @@ import { shownBy, type ClusterConfiguration } from '../access/cluster-configurat
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { Zstack } from './expectations.ts'
 import { writtenBy } from './documented-commands.ts'
-import { check, expectSaid, requireKnownState } from './zsha.ts'
+import { check, expectSaid } from './zsha.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import { Unreadable } from '../../../unreadable.ts'
 
@@ -43,7 +43,7 @@ export async function reimport(
   configuration: ClusterConfiguration,
   { rows }: { rows: string[] },
 ): Promise<void> {
-  await requireKnownState(zstack)
+  await zstack.story.requireKnownState()
   await expectSaid(zstack, node, 'zsha import-config', { parse: () => ({}), promised: {}, file: configuration, rows })
   await expectConfiguration(zstack, configuration, { within: zstack.timeouts.shown, rows })
 }

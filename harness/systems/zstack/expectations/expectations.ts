@@ -173,7 +173,7 @@ export class Zstack {
     )
     if (seen !== undefined) return this.cluster.node(seen)
     // Later steps would judge a guessed node, or inject a fault there.
-    if (!on && this.story.doubt) throw this.story.doubt
+    if (!on) this.story.requireNoDoubt()
     // There is no result in a dry run, or if the check is disabled.
     return on ?? by
   }

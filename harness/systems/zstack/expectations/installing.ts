@@ -8,7 +8,7 @@ import type { Zstack } from './expectations.ts'
 import { hostAt, hostsIn } from '../access/hosts.ts'
 import { parseInstall, parseUninstall } from '../parse/install.ts'
 import { versionOn } from '../access/version.ts'
-import { expectDone, installer, requireKnownState } from './zsha.ts'
+import { expectDone, installer } from './zsha.ts'
 
 /**
  * Installs the HA suite from one node onto all nodes, and expects that to succeed. `file` names a file on that
@@ -97,7 +97,7 @@ export async function uninstall(zstack: Zstack, from: ClusterNode, { rows }: { r
 
 /** Replaces a node with a newly installed machine that has the same addresses but no HA suite. */
 export async function replace(zstack: Zstack, node: ClusterNode, rows: string[]): Promise<void> {
-  await requireKnownState(zstack)
+  await zstack.story.requireKnownState()
   await zstack.story.expect(
     message('step.newly-installed-machine-in-place', 'replace {node} with a newly installed machine', { node }),
     {

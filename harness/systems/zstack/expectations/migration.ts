@@ -13,7 +13,6 @@ import { unlike } from '../../../scenario/steps/matching.ts'
 import { attemptToRead, notChecked, Unreadable } from '../../../unreadable.ts'
 import { quoted } from '../../transcripts/transcript.ts'
 import { addressesIn, isError } from '../facts/rows.ts'
-import { requireKnownState } from './zsha.ts'
 import { answered, completed } from '../../../access/unanswered.ts'
 
 /** The twin's VM has 128 MB of memory, which takes 5 s to copy. The rest is a margin for a busy test host. */
@@ -66,7 +65,7 @@ export async function moveVm(
   })
   await zstack.expectOn(to, { by: from, within: zstack.timeouts.shown, rows })
   // Later steps take the node for empty, and may shut it down.
-  if (story.doubt) throw story.doubt
+  story.requireNoDoubt()
 }
 
 /** Expects zsha to refuse the migration, and the VM to stay. If the output lacks `words`, they are not checked. */
@@ -110,7 +109,7 @@ interface Moving {
 export async function beginToMove(zstack: Zstack, from: ClusterNode, to: ClusterNode): Promise<Moving | undefined> {
   const { story } = zstack
   const { access } = zstack.cluster
-  await requireKnownState(zstack)
+  await story.requireKnownState()
   const moving = await story.expect(
     message('step.zsha-migrate', 'zsha migrate on {node} to {to}', { node: from, to: to }),
     {
@@ -147,7 +146,7 @@ export async function beginToMove(zstack: Zstack, from: ClusterNode, to: Cluster
     },
   )
   // There is no migration to interrupt.
-  if (story.doubt) throw story.doubt
+  story.requireNoDoubt()
   return moving
 }
 

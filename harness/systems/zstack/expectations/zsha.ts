@@ -8,11 +8,10 @@ import { commandOn } from '../../../scenario/titles.ts'
 import { withFile, type ClusterConfiguration } from '../access/cluster-configuration.ts'
 import type { Zstack } from './expectations.ts'
 import { answered, completed, Unanswered } from '../../../access/unanswered.ts'
-import { eventually, type PollResult } from '../../../time/eventually.ts'
+import type { PollResult } from '../../../time/eventually.ts'
 import { attemptToRead, notChecked, Unreadable } from '../../../unreadable.ts'
 import { quoted } from '../../transcripts/transcript.ts'
 import { isError } from '../facts/rows.ts'
-import { health } from '../health.ts'
 
 /** A command with a secret is a function, so that the secret is read only when the command runs. */
 type Command = string | (() => string)
@@ -62,7 +61,7 @@ export async function expectDone<T>(
   command: Command,
   { parse, called = String(command), ...options }: Entered<T>,
 ): Promise<void> {
-  await requireKnownState(zstack)
+  await zstack.story.requireKnownState()
   await expectSaid(zstack, node, command, {
     ...options,
     called,
@@ -75,25 +74,13 @@ export async function expectDone<T>(
   })
 }
 
-/** After a step that Haywire could not read, it goes on to change only a healthy cluster. */
-export async function requireKnownState({ api, cluster, story, timeouts }: Zstack): Promise<void> {
-  const { doubt, signal } = story
-  if (!doubt) return
-  const options = { within: timeouts.shown, every: '1s', signal } as const
-  await eventually('the cluster is healthy', looking => health(cluster, api, looking), options).catch(() => {
-    signal.throwIfAborted()
-    throw doubt
-  })
-  story.doubt = undefined
-}
-
 /** Prints the management VM's processes. pgrep exits 1 if there is none. */
 const vmProcesses = `pgrep -f '[m]nvm[.]img'`
 
 /** Runs `zsha stop` before an installation or an uninstallation. Unlike the fault `zshaStop`, it is not undone. */
 export async function expectStopped(zstack: Zstack, node: ClusterNode, { rows }: { rows: string[] }): Promise<void> {
   const { cluster, story, timeouts } = zstack
-  await requireKnownState(zstack)
+  await story.requireKnownState()
   await expectSaid(zstack, node, 'zsha stop', { parse: () => 'it exited 0', promised: 'it exited 0', rows })
   for (const each of cluster.nodes)
     await story.expect(commandOn(vmProcesses, each), {

@@ -19,6 +19,8 @@ async function faultsWith(elected, seenByNew = elected) {
     },
   }
   const story = {
+    async requireKnownState() {},
+    requireNoDoubt() {},
     async expect(title) {
       if (String(title).includes('install on')) runsOn = elected
       return String(title).includes('status-conf') ? { Node: [] } : undefined

@@ -45,7 +45,7 @@ export class Inventories {
       },
     )
     // An unreadable inventory is not an empty one.
-    if (!inventory && story.doubt) throw story.doubt
+    if (!inventory) story.requireNoDoubt()
     return inventory ?? []
   }
 

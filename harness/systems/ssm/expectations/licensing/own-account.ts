@@ -28,7 +28,6 @@ import { contactedBetween, isLater, totalInUse, type Contents } from './inventor
 import { check, rowOf, type LicensingParts } from './shown.ts'
 import { dueMs } from './synchronizations.ts'
 import { Unreadable } from '../../../../unreadable.ts'
-import { requireKnownState } from '../parts.ts'
 
 export interface OwnOptions {
   rows?: string[]
@@ -156,10 +155,10 @@ export class OwnAccount {
 
   /** Deregisters the product and registers it again. Call it only while `productRegistration` is in force. */
   async expectRegistersAgain(options: OwnOptions): Promise<void> {
-    requireKnownState(this.#parts)
+    this.#parts.story.requireNoDoubt()
     await this.#enter('deregister')
     await this.expectNotListed()
-    requireKnownState(this.#parts)
+    this.#parts.story.requireNoDoubt()
     await this.#enter('register')
     await this.expectListed(options)
   }
