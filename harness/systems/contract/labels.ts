@@ -1,6 +1,7 @@
 // The labels that Haywire expects on a product's pages and consoles and in its responses, each with its source. A
 // target file can override them.
 import type { Target } from '../../target/target.ts'
+import { alternatives } from '../../text/words.ts'
 
 export interface Word {
   /** several if releases differ; the most likely first */
@@ -18,4 +19,9 @@ export function wordingOf<W extends Words>(words: W, { words: own = {} }: Pick<T
   return Object.fromEntries(
     Object.entries(words).map(([key, { is }]) => [key, own[key] === undefined ? [is].flat() : [own[key]]]),
   ) as unknown as Wording<W>
+}
+
+/** A pattern that matches any of the labels. */
+export function anyOf(all: readonly string[]): RegExp {
+  return new RegExp(alternatives(all))
 }

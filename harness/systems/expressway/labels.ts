@@ -1,7 +1,8 @@
 // The labels by which Haywire finds things in Expressway's web UI and console output, each with its source.
-import { wordingOf, type Wording, type Words } from '../contract/labels.ts'
+import { anyOf, wordingOf, type Wording, type Words } from '../contract/labels.ts'
 import type { ExpresswayTarget } from './target.ts'
-import { alternatives } from '../../text/words.ts'
+
+export { anyOf }
 
 const interfaces = 'Administrator Guide X15.0, Expressway Interfaces'
 const alarms = 'Administrator Guide X14.0, Status > Alarms'
@@ -109,11 +110,6 @@ export type ExpresswayWording = Wording<typeof words>
 
 export function wordingFor(target: Pick<ExpresswayTarget, 'words'>): ExpresswayWording {
   return wordingOf(words, target)
-}
-
-/** A pattern that matches any of the labels. */
-export function anyOf(all: readonly string[]): RegExp {
-  return new RegExp(alternatives(all))
 }
 
 /** The pattern for a documented label. Scenarios and journals name fields and buttons as Cisco's document does. */

@@ -1,7 +1,8 @@
 // The labels, headings and paths that Haywire relies on to read ZStack, each with its source.
 import type { Target } from '../../target/target.ts'
 import { wordingOf, type Wording, type Words } from '../contract/labels.ts'
-import { alternatives } from '../../text/words.ts'
+
+export { anyOf } from '../contract/labels.ts'
 
 const manual = 'ZStack, high availability of the management VM on shared file systems'
 const zstack = 'zstackio/zstack 3.0.0'
@@ -102,9 +103,4 @@ export type ZstackWording = Wording<typeof words>
 
 export function wordingFor(target: Pick<Target, 'words'>): ZstackWording {
   return wordingOf(words, target)
-}
-
-/** A pattern that matches any of the labels. */
-export function anyOf(all: readonly string[]): RegExp {
-  return new RegExp(alternatives(all))
 }

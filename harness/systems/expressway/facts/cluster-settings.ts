@@ -61,11 +61,6 @@ export function peerAddresses(settings: Setting[]): ListedPeer[] {
   })
 }
 
-/** The primary's number in `xConfiguration Alternates`. */
-export function primaryNumber(settings: Setting[]): number | undefined {
-  return primariesIn(settings).map(Number)[0]
-}
-
-function primariesIn(settings: Setting[]): string[] {
+export function primariesIn(settings: Setting[]): string[] {
   return settings.flatMap(({ path, value }) => (primaryPath.test(path.join(' ')) ? value : []))
 }

@@ -3,7 +3,7 @@ import type { Fact } from '../../contract/fact.ts'
 import { statusIn } from '../parse/answer.ts'
 import { blocksIn, countIn, knownWord, onlyValue, plain, valuesBelow } from '../parse/wording.ts'
 
-export const platforms = ['Small', 'Medium', 'Large', 'CE1200'] as const
+const platforms = ['Small', 'Medium', 'Large', 'CE1200'] as const
 export type Platform = (typeof platforms)[number]
 
 export const softwareVersion: Fact<string> = {
