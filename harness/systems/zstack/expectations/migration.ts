@@ -51,9 +51,12 @@ export async function moveVm(
       // The manual says "seconds" for a healthy 10 Gbit/s network. A real cluster's network speed is unknown.
       if (cluster.target.twin && tookMs >= twinMovesMs) return unlike(undefined, `it took ${sayMs(tookMs)}`)
       const said = attemptToRead(() => parseMigrate(lease.said))
-      // The next step shows whether the VM has moved.
-      if (said instanceof Unreadable || 'refused' in said)
-        throw notChecked(`zsha migrate printed ${quoted('refused' in said ? said.refused : lease.said.trim())}`)
+      if (said instanceof Unreadable || 'refused' in said) {
+        // The next step shows whether the VM has moved. After an error, HA may have restarted it there instead.
+        const error = 'refused' in said ? said.refused : lease.said.split('\n').find(isError)
+        const printed = `zsha migrate printed ${quoted((error ?? lease.said).trim())}`
+        throw error === undefined ? notChecked(printed) : new Unreadable(printed)
+      }
       const observed = `from ${nodeAt(cluster.target, said.from)} to ${nodeAt(cluster.target, said.to)}, ${said.percent} %`
       return {
         value: undefined,

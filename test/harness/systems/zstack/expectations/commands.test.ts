@@ -61,6 +61,7 @@ const warns = zstack => steps.expectUninstallWarns(zstack, node, { rows })
 const uninstall = zstack => steps.uninstall(zstack, node, { rows })
 const stop = zstack => steps.expectStopped(zstack, node, { rows })
 const move = zstack => steps.moveVm(zstack, node, { to: other, by: 'address', rows })
+const moveOnly = zstack => move(zstack).catch(() => undefined)
 const begin = zstack => steps.beginToMove(zstack, node, other)
 const refused = zstack =>
   steps.expectMigrationRefused(zstack, node, { target: async () => 'nfs-1', called: 'itself', words: /active/, rows })
@@ -86,6 +87,8 @@ test.for([
   ['the VM is only said to stop', 'echo shutdown cluster finished', stop, ['pass', 'fail'], 'pgrep() { echo 7; }'],
   ['the VM moves, in other words', `${status('10.0.0.2')}; echo Moved.`, move, ['not checked', 'pass']],
   ['the VM is only said to move', `${status('10.0.0.1')}; echo Moved.`, move, ['not checked', 'fail']],
+  ['the VM moves despite an error', `${status('10.0.0.2')}; echo 'error: job aborted'`, moveOnly, ['unknown', 'pass']],
+  ['the VM moves despite a reworded error', `${status('10.0.0.2')}; echo Move failed.`, moveOnly, ['unknown', 'pass']],
   [
     'a migration is refused in other words',
     `${status('10.0.0.1')}; echo No; return 1`,
