@@ -106,15 +106,29 @@ export function readAlarms(seen: Seen, words: ExpresswayWording = wordingFor({})
   if (!rows && seen.shows(Severity)) throw new Unreadable('the alarms on the page have no ID')
   if (!rows) return seen.phrases.some(({ role, text }) => role !== 'link' && saysNoAlarms(text)) ? [] : undefined
   // Other content follows an empty table and could be read as rows.
-  const alarms = rows.filter(row => /\d{5}/.test(row.ID ?? '') || wordIn(row.State ?? '', alarmStates))
+  const alarms = rows.filter(isAlarmRow)
   if (alarms.length === 0 && seen.phrases.some(({ text }) => /^\d{5}$/.test(text)))
     throw new Unreadable('it shows an ID outside the column of IDs')
   return alarmsIn({ Alarms: Object.fromEntries(alarms.entries()) })
 }
 
-export function saysNoAlarms(text: string): boolean {
-  return /^\W*(?:there are )?no (?:active )?alarms\b/i.test(text)
+/** An ID in another format counts if its row is complete. */
+function isAlarmRow({ ID = '', State = '', Severity = State }: Record<string, string>): boolean {
+  return (
+    /\d{5}/.test(ID) || wordIn(State, alarmStates) !== undefined || (/^[\w-]*\d[\w-]*$/.test(ID) && Severity !== '')
+  )
 }
+
+/** The whole sentence counts, because `No alarms could be read` says something else. */
+export function saysNoAlarms(text: string): boolean {
+  return noAlarms.test(text.trim())
+}
+
+const noAlarms = new RegExp(
+  String.raw`^\W*(?:there are )?no (?:active )?alarms(?: are| were| have been)?(?: currently)?` +
+    String.raw`(?: raised| found| present| active| to display| to show)?(?: on this \w+)?(?:\W*$|[.!] )`,
+  'i',
+)
 
 /** A page without a Peer column names no peers. */
 export function readBusyPeers(seen: Seen, page: ActivityPage, words: ExpresswayWording): string[] | undefined {

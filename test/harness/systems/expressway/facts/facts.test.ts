@@ -15,9 +15,10 @@ import { recorded, sampleConsole } from '../../../../../harness/systems/expressw
 import { partlyReadable, Unreadable } from '../../../../../harness/unreadable.ts'
 import { consoleWith, nodes, pageOf, simulator, targetWith, type Answers } from './peer.ts'
 import { wordsOf } from '../../../../../harness/access/browser/secrets-on-page.ts'
-import type { Seen } from '../../../../../harness/access/browser/page-query.ts'
+import { Seen } from '../../../../../harness/access/browser/page-query.ts'
 import type { Fact } from '../../../../../harness/systems/contract/fact.ts'
 import { readFacts } from '../../../../../harness/systems/shared/facts/read-facts.ts'
+import { readAlarms } from '../../../../../harness/systems/expressway/access/page-contents.ts'
 
 const node = 'mil-exwc1'
 const { signal } = new AbortController()
@@ -47,6 +48,9 @@ describe('alarms', () => {
     [`Last login: today\n${alarm('ID: "20004"')}  Goodbye\n`, ['20004']],
     ['Warning: some alarms could not be listed\n*s Alarm: /\n*s/end\nOK\n', 'unreadable'],
     ['No active alarms\nOK\n', []],
+    ['No alarms have been raised.\nOK\n', []],
+    ['No alarms could be read\nOK\n', 'unreadable'],
+    ['No alarms available: the database is down\nOK\n', 'unreadable'],
     ['Nothing to report\nOK\n', 'unreadable'],
   ] as const)('on the console: %j', async ([answer, ids]) => {
     const console = consoleWith({ 'xStatus Alarm': answer, 'xStatus SystemUnit': 'OK\n' })
@@ -60,6 +64,23 @@ describe('alarms', () => {
     expect(await alarmsIn('Code 20004\nOK\n')).toEqual(['20004'])
     expect(await alarmsIn('All clear\nOK\n')).toEqual([])
     expect(await orUnreadable(alarmsIn('Number 20004\nOK\n'))).toBe('unreadable')
+  })
+
+  test.for([
+    [['20006', 'Warning'], ['20006']],
+    [['0f96695e-d954', 'Warning'], 'unreadable'],
+    [['CL-206', 'Warning'], 'unreadable'],
+    [['Acknowledge', 'Select all'], []],
+  ] as const)('on a page with the row %j', async ([row, ids]) => {
+    const phrases = [['Alarms'], ['ID', 'Severity'], row].flatMap((line, y) =>
+      line.map((text: string, x) => ({
+        text,
+        role: 'text' as const,
+        path: [0, y, x],
+        box: { x: 200 * x, y: 20 * y, width: 100, height: 16 },
+      })),
+    )
+    expect(await orUnreadable(Promise.try(readAlarms, new Seen(phrases)))).toEqual(ids)
   })
 
   test('a console without Alarm is asked for its Warnings', async () => {
