@@ -9,7 +9,7 @@ import { atTime, limitOf, missingLimit, type AppliedLimit } from '../../../check
 import { sayMs } from '../../../time/duration.ts'
 import { highestOf, type ConsoleSample } from '../probes/console.ts'
 import { settings } from '../workload/writes.ts'
-import { consolesOf, gapMs, isHalfApart, nodeCalled, pagesOf, unreadOn } from './readings.ts'
+import { consolesOf, gapMs, isHalfApart, nodeCalled, pagesOf, unreadIn, unreadOn } from './readings.ts'
 import { always } from '../../../checks/rules.ts'
 
 export const joinedPeersKeepUp: Check = {
@@ -47,7 +47,7 @@ export const joinedPeersKeepUp: Check = {
             ? []
             : [finding(`${node} was never seen connected to the primary for ${sayMs(copy.limit)}`)],
         ),
-        ...others.flatMap(peer => [...peer.odd, ...unreadOn(peer, 'peers')]),
+        ...others.flatMap(peer => [...peer.odd, ...unreadOn(peer, 'peers'), ...unreadDenyList(view, peer)]),
       ],
       seen: () =>
         finding(
@@ -84,6 +84,11 @@ const writtenIn = memoized(view => {
   const until = Math.max(...attempts.map(({ completed }) => completed))
   return { acknowledged, primary: acknowledged[0]?.node, until }
 })
+
+function unreadDenyList(view: ScenarioView, { node, readings }: Peer): Finding[] {
+  const unread = readings.filter(({ t, value }) => value && !value.has && t <= writtenIn(view).until)
+  return unreadIn(unread, `the deny list on the console of ${node} was`)
+}
 
 function connectedSamples(
   view: ScenarioView,

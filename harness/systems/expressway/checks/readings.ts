@@ -62,10 +62,14 @@ export function hasRead({ unread = [] }: ConsoleSample, part: SamplePart): boole
 
 /** Missing evidence, if this part was unreadable in more than a single sample. */
 export function unreadOn({ name, readings }: Pick<PeerSurface, 'name' | 'readings'>, part: SamplePart): Finding[] {
-  const [first, ...more] = readings.filter(({ value }) => value && !hasRead(value, part))
-  return first && more.length > 0
-    ? [finding(`the ${part} on ${name} were unreadable in ${more.length + 1} samples`, first.t)]
-    : []
+  const unread = readings.filter(({ value }) => value && !hasRead(value, part))
+  return unreadIn(unread, `the ${part} on ${name} were`)
+}
+
+/** Missing evidence, unless it is a single sample. `subject` ends with its verb. */
+export function unreadIn(samples: { t: number }[], subject: string): Finding[] {
+  const [first, second] = samples
+  return first && second ? [finding(`${subject} unreadable in ${samples.length} samples`, first.t)] : []
 }
 
 /** If the web UI could not be read while the cluster was healthy, later samples of it prove nothing. */

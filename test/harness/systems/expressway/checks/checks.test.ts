@@ -27,8 +27,8 @@ interface Story {
   faults?: Fault[]
   /** of expc02, by the time in seconds */
   inTouch?: (s: number) => boolean
-  /** the number of the last setting that expc02 has */
-  has?: (s: number) => number
+  /** the number of the last setting that expc02 has; undefined if its deny list is unreadable */
+  has?: (s: number) => number | undefined
   alarms?: (s: number) => string[]
   /** whether the alarms and peers of expc02 are unreadable */
   unread?: (s: number) => boolean
@@ -67,7 +67,7 @@ function judged(
           value: {
             alarms: node === 'expc02' ? alarms(s) : [],
             peers,
-            has: { 'hw-run-': number },
+            ...(number !== undefined && { has: { 'hw-run-': number } }),
             ...(node === 'expc02' && unread?.(s) && { alarms: [], peers: {}, unread: ['alarms', 'peers'] }),
           },
         }
@@ -116,6 +116,12 @@ test('an unreadable sample neither clears an alarm nor passes a check', () => {
     expect.stringMatching(/^unknown: the alarms on the console of expc02 were unreadable in \d samples$/),
     expect.stringMatching(/^unknown: the peers on the console of expc02 were unreadable in \d samples$/),
   ])
+})
+
+test('a peer whose deny list has become unreadable is not known to keep up', () => {
+  expect(judged('joined-peers-keep-up', { has: s => (s < 30 ? copied(s) : undefined) })).toMatch(
+    /^unknown: the deny list on the console of expc02 was unreadable in \d+ samples$/,
+  )
 })
 
 test('an alarm is raised once for each fault', () => {
