@@ -159,12 +159,16 @@ export async function readHaStatus(
   const isOff = state === 'stopped' || state === 'not-enabled'
   const isDown = attemptToRead(() => facts.role) === 'down'
 
-  const standbyAt = (row: number): Standby => {
-    const lagAt = (column: number) => () => cellOf(facts.lag[column] ?? [], row)
+  const standbyAt = (row: number, rows: number): Standby => {
+    const cellOf = <T>(column: T[]): T => {
+      if (column.length === rows) return column[row] as T
+      throw new Unreadable('the entries of `readings` for ha-status find different numbers of standbys')
+    }
+    const lagAt = (column: number) => () => cellOf(facts.lag[column] ?? [])
     return partlyReadable<Standby>({
-      clientAddr: () => cellOf(facts.standbyAddress, row),
+      clientAddr: () => cellOf(facts.standbyAddress),
       backendStart: () => ifReadable(() => standbyColumn(statusText(transcript, []), 'backend_start')[row]) ?? '',
-      state: () => cellOf(facts.standbyState, row),
+      state: () => cellOf(facts.standbyState),
       writeLag: lagAt(0),
       flushLag: lagAt(1),
       replayLag: lagAt(2),
@@ -185,7 +189,7 @@ export async function readHaStatus(
         list => list?.length ?? [],
       )
       const length = lengths.length > 0 ? Math.max(...lengths) : facts.standbyState.length
-      return Array.from({ length }, (_, row) => standbyAt(row))
+      return Array.from({ length }, (_, row) => standbyAt(row, length))
     },
     replayLocation: () => (isDown ? null : facts.replayLocation),
   })
@@ -205,12 +209,6 @@ export async function readHaStatus(
     },
   })
   return { status, transcript }
-}
-
-function cellOf<T>(column: T[], row: number): T {
-  if (row >= column.length)
-    throw new Unreadable('the entries of `readings` for ha-status find different numbers of standbys')
-  return column[row] as T
 }
 
 function stateOf(text: string): string {

@@ -103,6 +103,12 @@ test.for(Object.values(haStatusFacts).filter(({ example }) => example))('the exa
   expect(own).toMatchObject({ ...(marked(await statusIn(text)) as object), failedActions })
 })
 
+test('a selector that finds more lags than standbys does not hide the others', async () => {
+  const text = active.replace('|          0\n', '|       5000\n')
+  const { replication } = await statusIn(text, { 'ha-status.lag': { extract: String.raw`\| +(\d+)(?= \||$)` } })
+  expect(() => replication?.toStandby[0]?.replayLag).toThrow('different numbers of standbys')
+})
+
 test('`means` repairs an unknown role, and the other facts need no entry', async () => {
   const text = active.replace('the replication master', 'the leader')
   const means = { master: 'the leader', slave: 'the follower', down: 'not currently running' }
