@@ -7,6 +7,7 @@ import { attemptToRead, Unreadable } from '../../unreadable.ts'
 import { unsettledIn } from './parse/cluster-top.ts'
 import type { SsmConsole } from './access/console.ts'
 import type { SsmGui } from './access/gui.ts'
+import { haStatusFacts } from './facts/ha-status.ts'
 import { told } from './facts/values.ts'
 import type { HaStatus } from './parse/ha-status.ts'
 import { hasSection, statusText } from './parse/ha-status-parts.ts'
@@ -53,8 +54,10 @@ export async function health(
     told(() => slave?.peer?.name ?? 'no peer')
   const allAre = (good: string, part: 'daemons' | 'pcsd', title: string) => (): string | undefined => {
     const states = attemptToRead(() => master.status[part])
-    // Not every release of pcs prints the section.
-    if (states instanceof Unreadable && !hasSection(title, statusText(master.transcript, []))) return undefined
+    const hasEntry = cluster.target.readings?.[haStatusFacts[part === 'pcsd' ? 'online' : part].name] !== undefined
+    // Not every release of pcs prints the section. An entry in `readings` shows that this one has the fact.
+    if (states instanceof Unreadable && !hasEntry && !hasSection(title, statusText(master.transcript, [])))
+      return undefined
     const [name, state] = Object.entries(master.status[part]).find(([, state]) => state !== good) ?? []
     return name && `${master.node} says ${name}: ${state}`
   }

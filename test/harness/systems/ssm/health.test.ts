@@ -13,10 +13,14 @@ const nodes = [
   { name: 'secondary-node', says: 'simulator-standby', addresses: { heartbeat: '192.168.1.5' } },
 ]
 
-test.for<[string, Record<string, string>, boolean | 'unknown']>([
+const upOrDown = { 'ha-status.online': { extract: String.raw`(\S+): Up` } }
+
+test.for<[string, Record<string, string>, boolean | 'unknown', Record<string, object>?]>([
   ['as documented', {}, true],
   ['other letter case', { Online: 'ONLINE', streaming: 'Streaming', '✔ Normal': 'NORMAL' }, true],
   ['no PCSD section', { 'PCSD Status:': '' }, true],
+  ['an entry that finds both servers', { 'PCSD Status': 'Servers', ': Online': ': Up' }, true, upOrDown],
+  ['an entry that finds no server', { 'PCSD Status': 'Servers', ': Online': ': Down' }, 'unknown', upOrDown],
   ['an unknown state of a server', { ': Online': ': Up' }, 'unknown'],
   ['an unknown state of the standby', { streaming: 'sending' }, 'unknown'],
   ['an unknown role', { 'replication slave': 'replication replica' }, 'unknown'],
@@ -25,7 +29,7 @@ test.for<[string, Record<string, string>, boolean | 'unknown']>([
   ['an unknown word, and a lost heartbeat', { '✔ Normal': 'Healthy', ': Connected': ': Disconnected' }, false],
   ['two masters', { 'slave - Replicating from': 'master - Replicating to' }, false],
   ['a node that is pending', { 'Stack: corosync': 'Node secondary-node: PENDING' }, false],
-])('%s', async ([, changes, isHealthy]) => {
+])('%s', async ([, changes, isHealthy, readings]) => {
   await using vip = await serve((_request, response) => response.writeHead(403).end())
   const reword = (text: string): string =>
     Object.entries(changes).reduce((changed, [usual, other]) => changed.replaceAll(usual, other), text)
@@ -33,12 +37,12 @@ test.for<[string, Record<string, string>, boolean | 'unknown']>([
     nodes,
     vip: '127.0.0.1',
     otherThan: (node: unknown) => nodes.find(other => other !== node),
-    target: { nodes, gui: { url: `https://127.0.0.1:${vip.port}`, ca: 'env:HAYWIRE_TEST_CA' } },
+    target: { nodes, readings, gui: { url: `https://127.0.0.1:${vip.port}`, ca: 'env:HAYWIRE_TEST_CA' } },
   }
   const console = {
     async haStatus({ says }: { says: string }) {
       const text = reword(transcript(says)).replace(/from secondary-node \S+/, 'from primary-node (10.10.10.5)')
-      return { status: await statusIn(text), transcript: text }
+      return { status: await statusIn(text, readings), transcript: text }
     },
   }
   const gui = { haPage: () => pageIn('simulator healthy', reword) }
