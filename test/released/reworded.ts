@@ -34,6 +34,13 @@ const haStatus: Rewording[] = [
 ]
 
 const ssm: Rewording[] = [
+  [String.raw`/^(?:ecdsa|ssh)-\S+ \S+(?: \S+)?$/m`, String.raw`/\b(?:ecdsa|ssh)-\S+ AAAA\S+(?: \S+$)?/m`],
+  [String.raw`/This server is ready to become the standby\./`, 'This server is ready to become the standby'],
+  [
+    /\/Deploying HA cluster.*HA cluster has been deployed.*/g,
+    'Deploying HA cluster, then Starting Cluster (corosync), then Starting Cluster (pacemaker), ' +
+      'then HA cluster has been deployed',
+  ],
   [
     /(create and activate|delete) (?!the test account)(.+) on the active server/g,
     '$1 the test account “$2” on the active server',
