@@ -131,7 +131,7 @@ export function byAddress(addresses: string[], values: () => string[]): Record<s
   return Object.fromEntries(addresses.flatMap((address, index) => (shown[index] ? [[address, shown[index]]] : [])))
 }
 
-/** In the document's spelling. `Active` may be followed only by a name, since other additions may change its meaning. */
+/** In the document's spelling. Anything after `Active` but `as NAME` is unknown, since it may change the meaning. */
 export function stateIn(text: string): string {
   const name = /^\W*active\W+as\W+([\w.:-]*\w)/i.exec(text)?.[1]
   const [listed, resolved] = [/\(\s*resolved\W+([\w.:-]+)/i.exec(text)?.[1], resolvedIn(text)]

@@ -178,12 +178,15 @@ export function receiving({ receiver }: Sql): boolean {
 export interface HaPageClaim {
   cluster: 'Normal' | 'Degraded'
   active: string | null
+  /** Why `active` says nothing: it is unreadable, or not checked. */
+  unread?: string
 }
 
 export function readHaPage(value: unknown): HaPageClaim | undefined {
   if (!isRecord(value) || (value.cluster !== 'Normal' && value.cluster !== 'Degraded') || !isRecord(value.active))
     return undefined
-  return { cluster: value.cluster, active: nameOrNull(value.active.node) }
+  const { node } = value.active
+  return { cluster: value.cluster, active: nameOrNull(node), ...(isUnread(node) && { unread: String(node) }) }
 }
 
 /** A page whose state is unreadable has loaded all the same. */
@@ -196,7 +199,7 @@ export interface ConsoleClaim {
   /** The peer named in the role line: `Replicating from …`. */
   peer: string | null
   streaming: boolean
-  /** Why `streaming` says nothing: the standbys are unreadable, or not checked. */
+  /** Why a master's `streaming` or a slave's `peer` says nothing: it is unreadable, or not checked. */
   unread?: string
 }
 
@@ -210,7 +213,8 @@ export function readConsole(value: unknown): ConsoleClaim | undefined {
   if (!Array.isArray(toStandby) && !isUnread(toStandby)) return undefined
   const states: unknown[] = Array.isArray(toStandby) ? toStandby.map(row => isRecord(row) && row.state) : [toStandby]
   const streaming = states.includes('streaming')
-  const unread = streaming ? undefined : states.find(isUnread)
+  const needed = role === 'slave' ? [isRecord(peer) ? peer.name : peer] : streaming ? [] : states
+  const unread = needed.find(isUnread)
   return {
     role,
     peer: isRecord(peer) ? nameOrNull(peer.name) : null,

@@ -141,15 +141,12 @@ export const views: ViewsFacts = {
     const spoke = wire.some(({ readings }) => readings.some(({ value }) => value !== undefined))
     return [
       ...[gui, arp, ...consoles, ...sql, ...wire].flatMap(({ odd }) => odd),
-      ...(readsGui ? missingSamples(view, 'the GUI', gui.readings, gapMs.gui) : []),
+      ...(readsGui ? missingSamples(view, 'the GUI', gui.readings.filter(isUnderstood), gapMs.gui) : []),
       ...consoles.flatMap(({ node, readings }) =>
-        missingSamples(
-          view,
-          `the console of ${node}`,
-          readings.filter(({ value }) => value?.unread !== marks.unreadable),
-          gapMs.console,
-          [...outOfReach(view, node, readings), ...whileFaulted(view, node)],
-        ),
+        missingSamples(view, `the console of ${node}`, readings.filter(isUnderstood), gapMs.console, [
+          ...outOfReach(view, node, readings),
+          ...whileFaulted(view, node),
+        ]),
       ),
       ...(lacks(view, 'sql') ? [] : sql).flatMap(({ node, readings }) =>
         missingSamples(view, `the database of ${node}`, readings, gapMs.sql, outOfReach(view, node, readings)),
@@ -165,6 +162,10 @@ export const views: ViewsFacts = {
       ...(nodes.length < 2 ? [finding('views of at least two nodes are needed')] : []),
     ]
   },
+}
+
+function isUnderstood({ value }: ProbeReading<{ unread?: string }>): boolean {
+  return value?.unread !== marks.unreadable
 }
 
 /** A console whose database hangs prints an error in place of its role. */

@@ -68,7 +68,7 @@ export function usageIn(transcript: string): ProductLicensing['usage'] {
   if (end < 0 && licences.length > 0 && licences.at(-1)?.fields.has('status') === false)
     throw new Unreadable(`it ends before the status of ${licences.at(-1)?.name}`)
   const saysNone = section.some(line => plain(line) === 'no licenses in use')
-  if (licences.length === 0 && !saysNone && (section.length > 0 || end >= 0))
+  if (licences.length === 0 && !saysNone)
     throw new Unreadable('License Usage lists no licence with a Count, and does not say that none is in use')
   const usage = new Map<string, ProductLicensing['usage'][string]>()
   for (const { name, fields } of licences) {

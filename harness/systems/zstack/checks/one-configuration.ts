@@ -1,7 +1,8 @@
 // Checks that all nodes show the same cluster configuration.
-import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
+import { evidenceOf } from '../../../checks/analysis/evidence.ts'
 import { viewOf, type ViewsFacts } from '../../../checks/status/consistent-status.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
+import { atTime } from '../../../checks/analysis/format.ts'
 import { consolesOf } from './readings.ts'
 import { meantMs } from './views.ts'
 
@@ -20,11 +21,13 @@ export const oneConfiguration: ViewsFacts = {
     },
   ],
   missing: view =>
-    nodesOf(view).flatMap(node =>
-      consolesOf(view).some(
-        console => console.node === node && console.readings.some(({ value }) => value?.configuration !== undefined),
-      )
+    consolesOf(view).flatMap(({ node, readings }) => {
+      const answers = readings.filter(({ value }) => value !== undefined)
+      const shownAt = answers.findLastIndex(({ value }) => value?.configuration !== undefined)
+      if (shownAt < 0) return finding(`the console of ${node} never showed its configuration`)
+      const since = answers[shownAt + 1]?.t
+      return since === undefined
         ? []
-        : [finding(`the console of ${node} never showed its configuration`)],
-    ),
+        : finding(`the console of ${node} stopped showing a readable configuration ${atTime(since)}`, since)
+    }),
 }

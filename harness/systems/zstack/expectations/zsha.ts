@@ -81,7 +81,21 @@ const vmProcesses = `pgrep -f '[m]nvm[.]img'`
 export async function expectStopped(zstack: Zstack, node: ClusterNode, { rows }: { rows: string[] }): Promise<void> {
   const { cluster, story, timeouts } = zstack
   await story.requireKnownState()
-  await expectSaid(zstack, node, 'zsha stop', { parse: () => 'it exited 0', promised: 'it exited 0', rows })
+  let wasSeen = false
+  await story.expect(commandOn('zsha stop', node), {
+    check,
+    expected: 'it exited 0',
+    rows,
+    acts: true,
+    async look(signal) {
+      const before = await Promise.all(cluster.nodes.map(each => entered(zstack, each, vmProcesses, { signal })))
+      wasSeen = before.some(({ code }) => code === 0)
+      const { code, said } = await entered(zstack, node, 'zsha stop', { signal })
+      if (code !== 0) return exited(code, said)
+      requireNoErrorIn(said, 'zsha stop')
+      return { value: undefined, satisfied: true, observed: 'it exited 0' }
+    },
+  })
   for (const each of cluster.nodes)
     await story.expect(commandOn(vmProcesses, each), {
       check,
@@ -92,6 +106,7 @@ export async function expectStopped(zstack: Zstack, node: ClusterNode, { rows }:
       async look(signal) {
         const { code, said } = await entered(zstack, each, vmProcesses, { signal })
         if (code !== 0 && code !== 1) throw new Unanswered(`pgrep on ${each}`, said.trim())
+        if (code === 1 && !wasSeen) throw notChecked('no node showed a process with mnvm.img before the stop either')
         return { value: undefined, satisfied: code === 1, observed: code === 1 ? 'none' : said.trim() }
       },
     })

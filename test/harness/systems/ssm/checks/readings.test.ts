@@ -22,3 +22,9 @@ test('a page with an unknown state has loaded, but says nothing about the cluste
   expect(haPagesOf(viewOf('gui', page))).toEqual({ readings: [], odd: [] })
   expect(loadedPage(marked(page))).toBeDefined()
 })
+
+test("a standby's unknown source is marked", async () => {
+  const status = await statusIn(transcript('standby').replace('Replicating from', 'Receiving from'))
+  const [console] = consolesOf(viewOf('console', status))
+  expect(console?.readings[0]?.value).toMatchObject({ role: 'slave', peer: null, unread: '(unreadable)' })
+})

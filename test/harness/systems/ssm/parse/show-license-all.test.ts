@@ -96,6 +96,7 @@ test.for([
   ['another label for one count', unifiedCm.replace('Count: 5', 'Quantity: 5')],
   ['licences in a table', output(registered, 'License  Count\nBasic    2\n')],
   ['an empty section', output(registered, '')],
+  ['an output that ends after the heading', 'Registration:\n  Status: REGISTERED\nLicense Usage:\n'],
   ['an output that ends between two licences', unifiedCm.slice(0, unifiedCm.indexOf('Basic'))],
   ['an unknown status', asa.replace('REGISTERED', 'ENROLLED')],
   ['a denied status', asa.replace('REGISTERED', 'NOT REGISTERED')],

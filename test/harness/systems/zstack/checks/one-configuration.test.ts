@@ -11,14 +11,14 @@ const nodes = ['nfs-1', 'nfs-2', 'nfs-3']
 const until = 60
 
 /** A configuration is imported at 20 s. The last node shows it the given number of seconds after the others. */
-function judged(lagS: number, shown = true): unknown {
+function judged(lagS: number, shownUntilS = until + 1): unknown {
   const history = inOrder([
     ...frame({ nodes, faults: [], until, promises: ['one-configuration'], bounds: { viewsAgreeMs: 15_000 } }),
     ...nodes.flatMap(node =>
       every(3000, until, (t): HistoryEvent => {
         const configuration = t < (node === 'nfs-3' ? 20 + lagS : 20) * 1000 ? 'old' : 'new'
         const word = { runsOn: ['nfs-1'], services: nodes, alive: nodes, hostIo: 'done.' }
-        const value = shown ? { ...word, configuration } : word
+        const value = t < shownUntilS * 1000 ? { ...word, configuration } : word
         return { t, type: 'sample', probe: 'console', node, tookMs: 600, value }
       }),
     ),
@@ -29,7 +29,7 @@ function judged(lagS: number, shown = true): unknown {
 }
 
 test('one configuration', () => {
-  expect([judged(5), judged(100), judged(5, false)]).toMatchInlineSnapshot(`
+  expect([judged(5), judged(100), judged(5, 0)]).toMatchInlineSnapshot(`
     [
       [
         "pass: all nodes show the same configuration; none lagged longer than 15 s (statusLag)",
@@ -42,4 +42,8 @@ test('one configuration', () => {
       ],
     ]
   `)
+})
+
+test('a configuration that becomes unreadable is missing evidence', () => {
+  expect(judged(100, 15)).toEqual([expect.stringMatching(/^unknown: .*stopped showing a readable configuration/)])
 })

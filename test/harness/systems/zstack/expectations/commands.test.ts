@@ -60,6 +60,12 @@ const help = zstack => steps.expectHelp(zstack, node, { rows })
 const warns = zstack => steps.expectUninstallWarns(zstack, node, { rows })
 const uninstall = zstack => steps.uninstall(zstack, node, { rows })
 const stop = zstack => steps.expectStopped(zstack, node, { rows })
+const vm = join(folder, 'vm')
+const seesVm = `pgrep() { [ -e ${vm} ]; }`
+const stopRunning = zstack => {
+  writeFileSync(vm, '')
+  return stop(zstack)
+}
 const move = zstack => steps.moveVm(zstack, node, { to: other, by: 'address', rows })
 const moveOnly = zstack => move(zstack).catch(() => undefined)
 const begin = zstack => steps.beginToMove(zstack, node, other)
@@ -83,7 +89,15 @@ test.for([
   ['an uninstallation does not ask', 'echo clean finished', warns, ['fail'], 'command() { return 1; }'],
   ['an uninstallation has other words', 'echo Removed.', uninstall, ['not checked']],
   ['an uninstallation fails', 'echo Removed.; return 1', uninstall, ['fail']],
-  ['the VM stops, in other words', 'echo Bye', stop, ['pass', 'pass', 'pass', 'pass'], 'pgrep() { return 1; }'],
+  ['the VM stops, in other words', `rm ${vm}; echo Bye`, stopRunning, ['pass', 'pass', 'pass', 'pass'], seesVm],
+  ['the VM has another name', 'echo Bye', stop, ['pass', 'not checked', 'not checked', 'not checked'], seesVm],
+  [
+    'the VM stops with an error',
+    `rm ${vm}; echo stop failed`,
+    stopRunning,
+    ['unknown', 'pass', 'pass', 'pass'],
+    seesVm,
+  ],
   ['the VM is only said to stop', 'echo shutdown cluster finished', stop, ['pass', 'fail'], 'pgrep() { echo 7; }'],
   ['the VM moves, in other words', `${status('10.0.0.2')}; echo Moved.`, move, ['not checked', 'pass']],
   ['the VM is only said to move', `${status('10.0.0.1')}; echo Moved.`, move, ['not checked', 'fail']],

@@ -76,6 +76,7 @@ def as_text(seen):
         *optional('URL', seen['transport_url']), '',
         'License Usage:',
         *[line for each in seen['licences'] for line in (f'  {each["name"]}:', f'    Count: {each["count"]}', f'    Status: {each["status"]}')],
+        *([] if seen['licences'] else ['  No licenses in use']),
     ])
 
 
