@@ -6,8 +6,8 @@ export type Row = { uuid: string; [column: string]: unknown }
 type Change = { table: string; row: Row } | { table: string; removed: string }
 
 export class Database {
-  /** Rows that are in no file yet; empty but for a planted fault. */
-  private unwritten = ''
+  /** Changes that are in no file yet; empty but for a planted fault. */
+  private readonly unwritten: string[] = []
   private readonly tables = new Map<string, Map<string, Row>>()
   private readonly file: number
   private readonly lazy: boolean
@@ -18,7 +18,6 @@ export class Database {
     if (existsSync(path))
       for (const line of readFileSync(path, 'utf8').split('\n')) if (line) this.apply(JSON.parse(line) as Change)
     this.file = openSync(path, 'a')
-    if (lazy) setInterval(() => this.write(''), 30_000)
   }
 
   rows(table: string): Row[] {
@@ -44,15 +43,17 @@ export class Database {
 
   private commit(change: Change) {
     this.apply(change)
-    const line = `${JSON.stringify(change)}\n`
-    if (this.lazy) this.unwritten += line
-    else this.write(line)
+    this.unwritten.push(`${JSON.stringify(change)}\n`)
+    // Each change has its own delay. A periodic flush could come just before the power loss, and then nothing is lost.
+    if (this.lazy) setTimeout(() => this.write(1), 30_000)
+    else this.write(1)
   }
 
-  private write(line: string) {
-    writeSync(this.file, this.unwritten + line)
+  private write(count: number) {
+    const lines = this.unwritten.splice(0, count)
+    if (lines.length === 0) return
+    writeSync(this.file, lines.join(''))
     fsyncSync(this.file)
-    this.unwritten = ''
   }
 
   private apply(change: Change) {
@@ -63,7 +64,7 @@ export class Database {
   }
 
   close() {
-    this.write('')
+    this.write(Infinity)
     closeSync(this.file)
   }
 }
