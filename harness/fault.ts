@@ -1,6 +1,7 @@
 // Defines faults, which are plain data, and fault kinds, which inject, prove and heal them.
 import type { Access, PowerAction } from './access.ts'
 import type { Dropped, Effect } from './history/history.ts'
+import type { Mechanism } from './history/vocabulary.ts'
 import type { StopEnding } from './history/schema/fault.ts'
 import type { FaultAsStep } from './fault-step.ts'
 import type { Need } from './target/needs.ts'
@@ -66,6 +67,8 @@ export interface FaultKind<P = unknown>
   what: string
   /** What it does to its node. */
   effect(parameters: P): Effect
+  /** How it does that, if the checks need to know. */
+  mechanism?: Mechanism
   /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */
   needs: (Need | 'console')[]
   /** Injects the fault. May return the node's output, for the report. */

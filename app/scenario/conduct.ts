@@ -1,7 +1,7 @@
 // Runs one scenario through its stages: steady, fault, observe, heal, settle, judge. Whatever happens, all faults are
 // healed, the evidence is fetched and the checks are judged.
 import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
-import { writeLimitName } from '../../harness/checks/analysis/client-outages.ts'
+import { writeLimitName } from '../../harness/checks/analysis/no-outage.ts'
 import type { NamedVerdict } from '../../harness/checks/judge.ts'
 import { hostOverloadIn } from '../../harness/checks/tolerances/overloaded-host.ts'
 import { endOfHistory, readHistory, type LimitValues } from '../../harness/history/history.ts'

@@ -5,6 +5,8 @@ import type { EndpointAnalysis, ProbeInterruption } from '../checks/analysis/ava
 import { evidenceOf } from '../checks/analysis/evidence.ts'
 import { ended, type FaultTimeline } from '../checks/analysis/faults.ts'
 import { faultsAndFencingsOf } from '../checks/analysis/fencings.ts'
+import type { Stream } from '../checks/analysis/streams.ts'
+import { isOnFaultedNode, othersWaitedMs } from '../checks/tolerances/faulted-node.ts'
 
 export const othersServe: Tolerance = {
   name: 'other-nodes-serve',
@@ -12,6 +14,13 @@ export const othersServe: Tolerance = {
     "no answer at a faulted node's own endpoint until the cluster is healthy again, " +
     'if the endpoints of all nodes together meet the outage limit',
   reason: 'A node that hangs, restarts or boots cannot answer. `limits.convergence` limits its recovery.',
+}
+
+/** The interruptions at a faulted node's endpoint during which clients of any node waited at most `limitMs`. */
+export function whileOthersServe(view: ScenarioView, stream: Stream, limitMs: number): ProbeInterruption[] {
+  return stream.failures
+    .filter(one => isOnFaultedNode(view, stream, one) && othersWaitedMs(view, stream, one) <= limitMs)
+    .flatMap(({ interruption }) => interruption ?? [])
 }
 
 /** Whether the interruption is that of a faulted node alone: clients of any node waited at most `limitMs` during it. */

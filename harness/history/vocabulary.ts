@@ -1,7 +1,7 @@
 // The values of history fields that code also needs as lists at run time.
 
 /**
- * What a fault does to its node. Checks base their expectations on this, never on the fault's name.
+ * What a fault does to its node. Checks base their expectations on this and its `Mechanism`, never on the fault's name.
  *
  * - `off`: the node has no power, is rebooting, or its kernel has crashed
  * - `frozen`: the node is paused, and later resumes where it stopped
@@ -31,9 +31,36 @@ export const effects = [
 ] as const
 
 /**
- * The id of the built-in reboot; users have faults of their own that are called `reboot`. Its effect is `off`, but it
- * is proven when the node stops taking logins, and healed when it takes them again. Services may run in between.
+ * How a fault has its effect, if that changes what a correct cluster does.
+ *
+ * - `kill`: a process is killed
+ * - `kill-until-heal`: the service is killed, and the heal starts it
+ * - `hang`: a process is paused, and answers its old requests when it resumes
+ * - `stop`: a service is stopped, and only the heal starts it
+ * - `reboot`: the node stops taking logins, and returns by itself. Services may run in between
+ * - `disk-stall`: writes to the disk block
+ * - `clock-change`: the node's clock is wrong
+ * - `blocked-by-peers`: the other nodes drop the node's packets, so that its reboot does not end the partition
+ * - `rollback`: nothing happens until the heal, which restores the node's former version
+ * - `data-loss`: the node loses its copy of the data
+ * - `vm-shutdown`: the cluster's VMs stop, and the heal starts them
  */
+export type Mechanism = (typeof mechanisms)[number]
+export const mechanisms = [
+  'kill',
+  'kill-until-heal',
+  'hang',
+  'stop',
+  'reboot',
+  'disk-stall',
+  'clock-change',
+  'blocked-by-peers',
+  'rollback',
+  'data-loss',
+  'vm-shutdown',
+] as const
+
+/** The id of the built-in reboot; users have faults of their own that are called `reboot`. */
 export const rebootName = 'graceful-reboot'
 
 /** The part of a scenario that an exempt check does not judge. */

@@ -328,6 +328,7 @@ class OpenLease implements Lease {
       this.#record('requested', fault.title, {
         limitMs: this.#lengthMs,
         effect: effectOf(fault, kinds, access.target),
+        ...(kind.mechanism && { mechanism: kind.mechanism }),
         ...(deviceOf(access.target, fault.node)
           ? { dependents: nodesBrokenBy([fault], kinds, access.target) }
           : kind.drops && { drops: kind.drops(fault.parameters) }),
@@ -489,10 +490,7 @@ class OpenLease implements Lease {
   #record(
     phase: FaultPhase,
     detail: string,
-    more: Pick<
-      FaultEvent,
-      'limitMs' | 'effect' | 'drops' | 'description' | 'dependents' | 'notBefore' | 'plannedOutage' | 'tookMs' | 'stop'
-    > = {},
+    more: Omit<FaultEvent, 't' | 'type' | 'id' | 'fault' | 'node' | 'phase' | 'detail'> = {},
   ): void {
     const { node, isChange } = this.fault
     if (isChange) return

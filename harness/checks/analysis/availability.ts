@@ -5,11 +5,10 @@ import type { Tolerance } from '../../tolerance.ts'
 import { whileNoNodeServed } from './any-node.ts'
 import { evidenceOf, memoized, readingsOf } from './evidence.ts'
 import { inMinority, withItsNode, type ExclusionWindow } from '../tolerances/exclusion-windows.ts'
-import { describeFault, faultsOf, type FaultTimeline } from './faults.ts'
+import { faultsOf } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import { readConnected } from './answers.ts'
 import { onsetOf } from './in-flight.ts'
-import { faultsBehind, jointAmong } from './joint-faults.ts'
 import { blockedPings, lateDuringAudits, noMajority, presenterPause, slowStop } from '../tolerances/outages.ts'
 import { longestOfEach, observedOutagesOf, type Observer } from './observed-outages.ts'
 import {
@@ -227,11 +226,6 @@ export function outages(view: ScenarioView, endpoints: EndpointAnalysis): Outage
 /** For each fault and each probe, the longest outage; 0 with its error if there was none. */
 export function outagesByObserver(view: ScenarioView, endpoints: EndpointAnalysis): Outage[] {
   return observedOutagesOf(view, endpoints.observersOf(view, endpoints.surfacesOf(view)))
-}
-
-export function describeOutageOf(faults: FaultTimeline[], interruption: ProbeInterruption): string {
-  const fault = faultsBehind(jointAmong(faults), onsetOf(interruption, faults))?.main
-  return fault ? `after ${describeFault(fault)}` : 'before any fault'
 }
 
 /** `the TCP probe of vip got no answer for 8 s ± 10 ms, from 10 s to 18 s` */

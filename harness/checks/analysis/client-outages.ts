@@ -6,7 +6,7 @@ import { partialOutagesOf, shareOf } from './interruption-groups.ts'
 import { probeStreams, writeStream, type Stream } from './streams.ts'
 import { during } from './sorted.ts'
 import { mayLoseBackend } from '../tolerances/lost-backend.ts'
-import { isStated } from './format.ts'
+import { writeLimitName } from './no-outage.ts'
 import { longestOfEach, observedOutagesOf, type ObservedInterruption, type Observer } from './observed-outages.ts'
 import { otherOutagesOf } from './other-outages.ts'
 import { heldBackMsOf, latestStartOf, outagesAmong, stallsOf } from './write-stalls.ts'
@@ -55,12 +55,6 @@ export function partialObservers(view: ScenarioView, streams: Stream[]): Observe
       ? { name: stream.surface?.id ?? stream.name, readings: stream.attempts, interruptions }
       : []
   })
-}
-
-/** The limit for writes: the write stall limit, or the outage limit if only that is stated. */
-export function writeLimitName(view: ScenarioView): 'writeStallMs' | 'outageMs' {
-  const onlyOutage = !isStated(view, 'writeStallMs') && view.bounds.outageMs !== undefined && isStated(view, 'outageMs')
-  return onlyOutage ? 'outageMs' : 'writeStallMs'
 }
 
 /** The limit for a time in which a share of the writes fails. */

@@ -4,9 +4,9 @@ import { sayMs } from '../../time/duration.ts'
 import { effects, type Dropped, type Effect, type FaultPhase } from '../../history/history.ts'
 import type { StopEnding } from '../../history/schema/fault.ts'
 import { evidenceOf, memoized } from './evidence.ts'
-import { droppedInOldHistory, healMsInOldHistory } from './old-faults.ts'
+import { droppedInOldHistory, healMsInOldHistory, mechanismByName } from './old-faults.ts'
 import { storedId } from '../../history/stored-ids.ts'
-import { rebootName } from '../../history/vocabulary.ts'
+import type { Mechanism } from '../../history/vocabulary.ts'
 
 export interface FaultTimeline {
   id: string
@@ -14,6 +14,8 @@ export interface FaultTimeline {
   node: string
   /** what it does to the node */
   effect: Effect
+  /** how it does that, if its kind says so */
+  mechanism?: Mechanism
   /** which traffic it drops, if it is a network fault */
   drops?: Dropped
   /** the earliest time at which it can have taken effect: its request, unless it waited for a person */
@@ -48,14 +50,15 @@ export const effectByName = new Map<string, Effect>([
 /** The leases that did something to the cluster. */
 export const faultsOf = memoized(view =>
   leasesOf(view)
-    .flatMap((lease, _, all) => (lease.fault === storedId('fault', 'restore-version') ? rollbackBy(lease, all) : lease))
+    .flatMap((lease, _, all) => (lease.mechanism === 'rollback' ? rollbackBy(lease, all) : lease))
     .sort((a, b) => a.began - b.began),
 )
 
 /** Everything that Haywire has to prove and heal. */
 export const leasesOf = memoized((view): FaultTimeline[] => {
   const faults = new Map<string, FaultTimeline>()
-  for (const { id, fault, node, phase, t, effect, drops, detail, tookMs, notBefore, stop } of evidenceOf(view).faults) {
+  for (const event of evidenceOf(view).faults) {
+    const { id, fault, node, phase, t, effect, drops, detail, tookMs, notBefore, stop } = event
     const timeline = faults.get(id) ?? {
       id,
       fault,
@@ -65,6 +68,8 @@ export const leasesOf = memoized((view): FaultTimeline[] => {
       phases: {},
     }
     if (effect !== undefined && effects.includes(effect)) timeline.effect = effect
+    const mechanism = event.mechanism ?? timeline.mechanism ?? mechanismByName.get(fault)
+    if (mechanism) timeline.mechanism = mechanism
     const dropped = phase === 'requested' ? (drops ?? droppedInOldHistory(fault, detail)) : undefined
     if (dropped) timeline.drops = dropped
     const healMs = phase === 'healed' ? (tookMs ?? healMsInOldHistory(detail)) : 0
@@ -124,16 +129,16 @@ export function isPartition({ effect }: FaultTimeline): boolean {
   return effect === 'cut-off' || effect === 'cut-apart'
 }
 
-export function isKill({ fault }: FaultTimeline): boolean {
-  return fault === 'kill-service' || fault === 'kill-process'
+export function isKill({ mechanism }: FaultTimeline): boolean {
+  return mechanism === 'kill' || mechanism === 'kill-until-heal'
 }
 
-export function isReboot({ fault }: FaultTimeline): boolean {
-  return fault === rebootName
+export function isReboot({ mechanism }: FaultTimeline): boolean {
+  return mechanism === 'reboot'
 }
 
 export function isKillOrHang(fault: FaultTimeline): boolean {
-  return isKill(fault) || fault.fault === 'pause-process'
+  return isKill(fault) || fault.mechanism === 'hang'
 }
 
 export function describeFault({ fault, node, through }: Pick<FaultTimeline, 'fault' | 'node' | 'through'>): string {

@@ -6,8 +6,7 @@ import { backendsOf } from '../tolerances/lost-backend.ts'
 import { settlesMs } from '../tolerances/outages.ts'
 import { ended, faultsOf, healBegan, isKillOrHang } from './faults.ts'
 import { againstBaseline, fewestFailures, normalAfter, normalAfterAmong } from './shares.ts'
-import { tooLate, violation, type Finding } from './findings.ts'
-import { fromTo, type AppliedLimit } from './format.ts'
+import { fromTo } from './format.ts'
 import { during } from './sorted.ts'
 import {
   hasFailed,
@@ -101,23 +100,6 @@ export function partialOutagesOf(view: ScenarioView, stream: Stream): Interrupti
   return interruptionGroupsOf(view, stream).filter(
     one => one.isPartial && counted.some(({ began }) => began === one.faultAt),
   )
-}
-
-/** The partial outages that missed the limit, and those that may have. */
-export function partialOutagesBeyond(
-  view: ScenarioView,
-  streams: Stream[],
-  { limit, said }: AppliedLimit,
-): { broken: Finding[]; missing: Finding[] } {
-  const long = streams.flatMap(stream => partialOutagesOf(view, stream)).filter(({ from, to }) => to - from > limit)
-  const found = (one: InterruptionGroup): Finding =>
-    violation(`the share of failures to be normal again within ${said}`, describeGroup(one), one.from, one.to)
-  return {
-    broken: long
-      .filter(({ provenMs }) => provenMs > limit)
-      .map(one => tooLate({ byMs: one.provenMs - limit, from: one.from, to: one.to }, found(one))),
-    missing: long.map(found),
-  }
 }
 
 export function isInFlaps(view: ScenarioView, { from, to }: TimeWindow): boolean {

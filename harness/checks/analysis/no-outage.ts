@@ -1,4 +1,4 @@
-// Some faults must not interrupt clients at all. That needs no stated limit: only the length of a failover does.
+// Which limit applies to an interruption. If a fault must not cause one at all, no limit needs to be stated.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { noOutage } from '../../scenario/scenario.ts'
@@ -13,4 +13,10 @@ export function gapLimitOf(view: ScenarioView, name: 'readGapMs' | 'recoveryGapM
   const limit = limitOf(view, name)
   if (!limit || isStated(view, name)) return limit
   return { limit: noOutage.limit, said: `${sayMs(noOutage.limit)} (${limitName(name)}: ${noOutage.source})` }
+}
+
+/** The limit for writes: the write stall limit, or the outage limit if only that is stated. */
+export function writeLimitName(view: ScenarioView): 'writeStallMs' | 'outageMs' {
+  const onlyOutage = !isStated(view, 'writeStallMs') && view.bounds.outageMs !== undefined && isStated(view, 'outageMs')
+  return onlyOutage ? 'outageMs' : 'writeStallMs'
 }

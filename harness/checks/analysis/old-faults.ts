@@ -1,6 +1,26 @@
-// Older histories have no `drops` or `tookMs` in their fault events. This reads them from the text that they stored,
-// which can no longer change.
+// Older histories have no `mechanism`, `drops` or `tookMs` in their fault events. This derives them from the ids and
+// texts that they stored, which can no longer change.
 import type { Dropped } from '../../history/history.ts'
+import { storedId } from '../../history/stored-ids.ts'
+import { rebootName, type Mechanism } from '../../history/vocabulary.ts'
+
+export const mechanismByName = new Map<string, Mechanism>([
+  ['kill-process', 'kill'],
+  ['kill-service', 'kill-until-heal'],
+  ['pause-process', 'hang'],
+  ['stop-service', 'stop'],
+  ['stop-node', 'stop'],
+  [rebootName, 'reboot'],
+  ['disk-stall', 'disk-stall'],
+  ['clock-offset', 'clock-change'],
+  ['clock-jump', 'clock-change'],
+  ['partition-at-peers', 'blocked-by-peers'],
+  [storedId('fault', 'restore-version'), 'rollback'],
+  ['database-destroyed', 'data-loss'],
+  ['database-damaged', 'data-loss'],
+  [storedId('fault', 'save-platform-state'), 'vm-shutdown'],
+  ['maintenance', 'vm-shutdown'],
+])
 
 export function droppedInOldHistory(fault: string, stored = ''): Dropped | undefined {
   if (fault === 'close-ports') return { direction: 'both', ports: stored.match(/\b(?:tcp|udp) \d+/g) ?? [] }

@@ -1,7 +1,6 @@
 // Tells a refusal, which is a wrong result, from a missing answer, which may only be late.
 import type { MissedLimit } from '../../check.ts'
 import type { ProbeInterruption, EndpointProbe } from './availability.ts'
-import { tooLate, type Finding } from './findings.ts'
 import type { Operation } from './ledger.ts'
 import { during } from './sorted.ts'
 
@@ -18,11 +17,6 @@ export function refusalIn({
 
 export function isRefusal({ value, error = '' }: EndpointProbe['readings'][number]): boolean {
   return value ? !value.ok : !silent.test(error)
-}
-
-/** An overloaded host may explain an interruption that is `byMs` too long, but never a refusal. */
-export function lateUnlessRefused(interruption: ProbeInterruption, byMs: number, found: Finding): Finding {
-  return refusalIn(interruption) ? found : tooLate({ byMs, from: interruption.after, to: interruption.before }, found)
 }
 
 /** A write that timed out counts as late by the whole time that its client waited. */

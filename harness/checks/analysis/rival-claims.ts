@@ -152,7 +152,7 @@ function silentUntil(roles: RoleSamples, fault: FaultTimeline, from: number): nu
   const resumed = healBegan(fault)
   const answers = answersIn(roles.get(fault.node)).filter(({ t }) => t >= from)
   const hasWaited = answers[0]?.t === from && from < resumed && answers.every(({ end }) => end > resumed)
-  return fault.fault === 'pause-process' && hasWaited ? resumed : undefined
+  return fault.mechanism === 'hang' && hasWaited ? resumed : undefined
 }
 
 /** A shard's primary also refuses the keys of other shards, and its successor shows how many those are. */

@@ -126,9 +126,9 @@ function endedByHeals(view: ScenarioView, outages: ClientOutage[]): HealedOutage
 }
 
 /** A fault that is healed at once, such as a restart, is one action. The heal of a killed service starts it, though. */
-function beganBeforeHeal({ from, healed, fault: { fault, phases } }: HealedOutage): boolean {
+function beganBeforeHeal({ from, healed, fault: { mechanism, phases } }: HealedOutage): boolean {
   const { proven = Infinity } = phases
-  return Math.max(from, proven) + settlesMs < healed || (fault === 'kill-service' && from < proven + settlesMs)
+  return Math.max(from, proven) + settlesMs < healed || (mechanism === 'kill-until-heal' && from < proven + settlesMs)
 }
 
 /** An assertion may see the service return, and the heal begin, between two attempts of a probe. */

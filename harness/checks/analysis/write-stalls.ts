@@ -18,6 +18,8 @@ export interface Stall extends TimeWindow {
   untriedMs?: number
   /** it begins when the cluster was able to serve again */
   afterClosed: boolean
+  /** If the clients paused for long, the cluster may have served meanwhile. These are the times in which they tried. */
+  parts?: Stall[]
 }
 
 export interface Stalls {
@@ -38,8 +40,13 @@ export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[
   const tried = loadOf(attempts, evidenceOf(view).last)
   const load = mergeWindows([...tried, ...briefPauses(tried, attempts)])
   const gaps = load.flatMap(period => gapsBetween(period, acknowledged))
+  const measured = stallsIn(view, gaps, { tried, closed })
+  const paused = stallsIn(view, gapsWithPauses(load, acknowledged), { tried: load, closed })
+    .filter(stall => stall.untriedMs && hasFailedWrite(stall, attempts))
+    .map(stall => ({ ...stall, parts: measured.filter(({ from, to }) => stall.from <= from && to <= stall.to) }))
+  const joined = new Set(paused.flatMap(({ parts }) => parts))
   return {
-    stalls: stallsIn(view, gaps, { tried, closed }),
+    stalls: [...paused, ...measured.filter(stall => !joined.has(stall))].sort((a, b) => mostMsOf(b) - mostMsOf(a)),
     load,
     attempts,
     acknowledged,
@@ -47,14 +54,15 @@ export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[
   }
 }
 
-/** The times between two acknowledgements in which writes failed, but clients paused too long to measure the stall. */
-export function interruptedStalls(view: ScenarioView, found: Stalls, closed: TimeWindow[]): Stall[] {
-  const { load, acknowledged, attempts = [] } = found
+/** The times between two acknowledgements in which the load stopped and began again. */
+function gapsWithPauses(load: TimeWindow[], acknowledged: number[]): TimeWindow[] {
+  const resumed = load.slice(1).map(({ from }) => from)
   const gaps = gapsBetween({ from: acknowledged[0] ?? 0, to: acknowledged.at(-1) ?? 0 }, acknowledged)
-  const failed = attempts.filter(({ outcome }) => outcome !== 'ok')
-  return stallsIn(view, gaps, { tried: load, closed }).filter(
-    ({ from, to, untriedMs }) => untriedMs && failed.some(({ invoked }) => from < invoked && invoked < to),
-  )
+  return gaps.filter(({ from, to }) => resumed.some(t => from < t && t <= to))
+}
+
+function hasFailedWrite({ from, to }: TimeWindow, attempts: Operation[]): boolean {
+  return attempts.some(({ outcome, invoked }) => outcome !== 'ok' && from < invoked && invoked < to)
 }
 
 function stallsIn(
@@ -74,7 +82,6 @@ function stallsIn(
         afterClosed: closed.some(({ to }) => to === stall.from),
       }
     })
-    .sort((a, b) => mostMsOf(b) - mostMsOf(a))
 }
 
 /** The clients' brief pauses next to a failed write. They must not split one stall into two shorter ones. */
@@ -92,6 +99,7 @@ export function mostMsOf({ ms, untriedMs = 0 }: Stall): number {
 
 /** Its length without the time by which its first write, and the write that ended it, were sent late. */
 export function leastMsOf(found: Stalls, stall: Stall): number {
+  if (stall.parts) return Math.max(0, ...stall.parts.map(part => leastMsOf(found, part)))
   const { attempts = [], usualMs } = found
   const latestStart = latestStartOf(found, stall.from)
   const lateStartMs = latestStart - stall.from - longestPauseMs(found)
@@ -147,8 +155,12 @@ export function latestStartOf(found: Stalls, from: number): number {
 }
 
 /** A stall is an outage if it is longer than both `longestPauseMs` and one second. */
+export function shortestOutageMs(found: Stalls): number {
+  return Math.max(1000, longestPauseMs(found))
+}
+
 export function outagesAmong(found: Stalls): Stall[] {
-  return found.stalls.filter(stall => mostMsOf(stall) > Math.max(1000, longestPauseMs(found)))
+  return found.stalls.filter(stall => mostMsOf(stall) > shortestOutageMs(found))
 }
 
 export function gapsBetween({ from, to }: TimeWindow, acknowledged: number[]): TimeWindow[] {

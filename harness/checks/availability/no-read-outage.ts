@@ -5,20 +5,18 @@ import { readingsOf, type ProbeReading } from '../analysis/evidence.ts'
 import {
   hasEndpointSamples,
   pingsMissing,
-  describeOutageOf,
   takesEndpointAway,
   unsampledProbes,
-  describeInterruption,
   type EndpointAnalysis,
   type EndpointProbe,
 } from '../analysis/availability.ts'
+import { readInterruptions } from '../analysis/client-interruptions.ts'
 import { faultsOf } from '../analysis/faults.ts'
-import { conclude, finding, gap, tooLate, violation } from '../analysis/findings.ts'
+import { conclude, finding, gap, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import { gapLimitOf } from '../analysis/no-outage.ts'
-import { probeStreams } from '../analysis/streams.ts'
-import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
+import { overLimit } from '../analysis/over-limit.ts'
+import { lostBackend } from '../tolerances/lost-backend.ts'
 import { outageTolerances } from '../tolerances/outages.ts'
-import { lateUnlessRefused } from '../analysis/refusals.ts'
 import { limitOf, fromTo, missingLimit } from '../analysis/format.ts'
 import { observationWindowOf } from '../analysis/windows.ts'
 import { primaryStays } from '../rules.ts'
@@ -63,40 +61,23 @@ export function noReadOutage({
       const gone = (node: string | undefined): boolean =>
         faults.some(fault => fault.node === node && takesEndpointAway(fault))
       const probes = endpoints.surfacesOf(view).filter(probe => !gone(probe.door.node))
-      const misrouted = new Set(
-        probeStreams(view, endpoints).flatMap(stream => onLostBackend(view, stream).map(one => one.interruption)),
-      )
-      const interruptions = endpoints
-        .silencesOf(view)
-        .filter(one => probes.includes(one.surface) && !misrouted.has(one))
+      const all = readInterruptions(view, endpoints)
+      const isMisrouted = all.some(one => one.isMisrouted)
+      const gaps = all
+        .filter(one => one.extent !== 'partial' && !one.isMisrouted && !gone(one.stream.node))
+        // No interruption is expected here, so the best estimate decides.
+        .map(one => ({ ...one, shortestMs: one.ms }))
+      const rule = { limit, expected: `no gap longer than ${limit.said}`, forbidsRefusals: true }
+      const { broken, missing } = overLimit(view, gaps, () => rule)
       const pages = page ? readingsOf(view, { probe: page.probe }, page.read) : { readings: [], odd: [] }
+      const missedPage = ({ t, end, error }: ProbeReading<unknown>): Finding => {
+        const observed = `${page?.called} failed ${fromTo(t, end)}, although ${endpoint} kept answering: ${error}`
+        const missed = violation('every page to load', observed, t, end)
+        return error === 'timeout' ? tooLate({ byMs: end - t - limit.limit, from: t, to: end }, missed) : missed
+      }
       return conclude({
-        tolerated: [...endpoints.toleratedIn(view), misrouted.size > 0 && lostBackend],
-        broken: [
-          ...pagesMissed(view, probes, pages.readings, limit.limit).map(({ t, end, error }) => {
-            const missed = violation(
-              'every page to load',
-              `${page?.called} failed ${fromTo(t, end)}, although ${endpoint} kept answering: ${error}`,
-              t,
-              end,
-            )
-            return error === 'timeout' ? tooLate({ byMs: end - t - limit.limit, from: t, to: end }, missed) : missed
-          }),
-          ...interruptions
-            .filter(({ failed, ms }) => failed && ms > limit.limit)
-            .map(interruption =>
-              lateUnlessRefused(
-                interruption,
-                interruption.ms - limit.limit,
-                violation(
-                  `no gap longer than ${limit.said}`,
-                  `${describeInterruption(interruption)}, ${describeOutageOf(faults, interruption)}`,
-                  interruption.failed?.first ?? interruption.after,
-                  interruption.before,
-                ),
-              ),
-            ),
-        ],
+        tolerated: [...endpoints.toleratedIn(view), isMisrouted && lostBackend],
+        broken: [...pagesMissed(view, probes, pages.readings, limit.limit).map(missedPage), ...broken],
         missing: [
           ...(faults.length === 0 ? [finding('no fault was injected')] : []),
           ...unsampledProbes(view, endpoints, () => 'a gap may have been missed'),
@@ -108,24 +89,13 @@ export function noReadOutage({
             : []),
           ...[pages, ...probes].flatMap(({ odd }) => odd),
           ...pingsMissing(view, endpoints),
-          ...interruptions
-            .filter(({ ms, mostMs }) => ms <= limit.limit && mostMs > limit.limit)
-            .map(interruption =>
-              finding(
-                `${interruption.surface.name} ${interruption.failed ? 'got few answers' : 'has no samples'} ` +
-                  `${fromTo(interruption.after, interruption.before)} ` +
-                  `(${sayMs(interruption.mostMs)}${interruption.answered ? ' between two answers' : ''}), ` +
-                  `so a gap longer than ${limit.said} may have been missed`,
-                interruption.after,
-                interruption.before,
-              ),
-            ),
+          ...missing,
         ],
         seen: () => {
-          if (misrouted.size > 0)
+          if (isMisrouted)
             return finding(`a share of the requests went to the lost node; no other gap exceeded ${limit.said}`)
           const attempts = probes.reduce((sum, { readings }) => sum + readings.length, 0)
-          const worst = interruptions.toSorted((a, b) => b.ms - a.ms)[0]
+          const worst = gaps.toSorted((a, b) => b.ms - a.ms)[0]?.measured
           return finding(
             worst
               ? `the longest gap was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)}, seen by ${worst.surface.name}; ` +

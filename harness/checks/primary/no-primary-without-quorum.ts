@@ -97,7 +97,7 @@ function activitiesOf(view: ScenarioView, minority: Minority, facts: MinorityFac
 
 /** Whether the node lost power and booted again while its peers still blocked it, so that it ran until the end. */
 function bootedInto(view: ScenarioView, { faults, from, to }: Minority, node: string): boolean {
-  const isBlocked = faults.some(one => one.fault === 'partition-at-peers' && one.node === node)
+  const isBlocked = faults.some(one => one.mechanism === 'blocked-by-peers' && one.node === node)
   const last = faultsOf(view).findLast(one => one.node === node && one.effect === 'off' && one.began < to)
   const booted = last?.phases['proven-healed'] ?? Infinity
   return isBlocked && booted > from && booted < to

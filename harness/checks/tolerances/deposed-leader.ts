@@ -41,7 +41,7 @@ export function deposalsOf(
         ended(one) >= successor.first.t,
     )
     // Without writes, the data checks could not show that an overlap as long as the stall was harmless.
-    const stalled = fault?.fault === 'disk-stall' && isWrittenDuring(view, writes, takeover)
+    const stalled = fault?.mechanism === 'disk-stall' && isWrittenDuring(view, writes, takeover)
     const couldStepDown = stalled ? ended(fault) : successor.first.end
     // A node that took the role during its partition was never elected.
     const promotedItself =
@@ -69,7 +69,7 @@ function lastClaimOnResuming(
   before: ProbeReading<unknown>,
   stepDownMs: number,
 ): ProbeReading<unknown> | undefined {
-  if (fault.fault !== 'pause-process') return undefined
+  if (fault.mechanism !== 'hang') return undefined
   const later = answersIn(readings).filter(({ t }) => t > before.t)
   const isStale = ({ t, end, value }: ProbeReading<boolean>): boolean =>
     value === true && end >= healBegan(fault) && t <= ended(fault) + stepDownMs

@@ -1,6 +1,5 @@
 // While other nodes serve, a failure on a node that is faulted or rejoining is recovery time, not an outage.
 import type { ScenarioView } from '../../check.ts'
-import type { ProbeInterruption } from '../analysis/availability.ts'
 import { nodesOf } from '../analysis/evidence.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { fewestFailures } from '../analysis/shares.ts'
@@ -29,19 +28,13 @@ export function isBadLuck(stream: Stream, interruption: Interruption): boolean {
   )
 }
 
-/** The interruptions at a faulted node's endpoint during which clients of any node waited at most `limitMs`. */
-export function whileOthersServe(view: ScenarioView, stream: Stream, limitMs: number): ProbeInterruption[] {
-  const outages = stream.endpoints
-    .servicesOf(view)
-    .flatMap(({ interruptions }) => interruptions)
-    .filter(({ ms, errorMs }) => ms + errorMs > limitMs)
-  return stream.failures
-    .filter(
-      interruption =>
-        isOnFaultedNode(view, stream, interruption) &&
-        !outages.some(one => one.from < interruption.to && one.to > interruption.from),
-    )
-    .flatMap(({ interruption }) => interruption ?? [])
+/** The longest outage of all nodes' endpoints together that overlaps this time. */
+export function othersWaitedMs(view: ScenarioView, { endpoints }: Stream, { from, to }: TimeWindow): number {
+  const outages = endpoints.servicesOf(view).flatMap(({ interruptions }) => interruptions)
+  return outages.reduce(
+    (most, one) => (one.from < to && one.to > from ? Math.max(most, one.ms + one.errorMs) : most),
+    0,
+  )
 }
 
 /** The attempts in a window that a client spent on a faulted node, if it was seen to keep trying that node. */

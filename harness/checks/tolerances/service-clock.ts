@@ -10,7 +10,6 @@ import { healthOf } from '../analysis/phases.ts'
 import { takenIn } from '../analysis/samples.ts'
 
 const syncMs = 120_000
-const clockFaults = ['clock-offset', 'clock-jump']
 
 export const clockSkew: Tolerance = {
   name: 'service-clock-skew',
@@ -62,7 +61,7 @@ export function longestPauseMs(view: ScenarioView, migration: string | undefined
 
 function clockFaultsAt(view: ScenarioView, node: string, t: number): FaultTimeline[] {
   return faultsOf(view)
-    .filter(fault => fault.node === node && clockFaults.includes(fault.fault))
+    .filter(fault => fault.node === node && fault.mechanism === 'clock-change')
     .filter(({ began, phases }) => t >= began && t <= (phases['proven-healed'] ?? Infinity))
 }
 

@@ -57,6 +57,7 @@ export const clockJumpKind: FaultKind<ClockJump> = {
     "The node's time daemon is stopped meanwhile. Healing steps the clock back by the same amount, which is a " +
     'second jump. The monotonic and hardware clocks are unchanged. What the node has dated meanwhile keeps its date.',
   effect: () => 'hurt',
+  mechanism: 'clock-change',
   needs: ['root-shell', 'own-kernel'],
   step: faultStep({
     parameters: { by: clockShift },

@@ -60,6 +60,7 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
     'The service is not restarted, and its monotonic clock stays correct. The proof is the time that the service ' +
     'reports. The clocks of the kernel, the database and all other services are unchanged.',
   effect: () => 'hurt',
+  mechanism: 'clock-change',
   needs: ['root-shell', 'clocks'],
   step: faultStep({
     parameters: { service: takes.text, by: clockShift },

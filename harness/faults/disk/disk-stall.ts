@@ -37,6 +37,7 @@ export function diskStall(node: NodeLike, directory = ''): Fault<DiskStall> {
 export const diskStallKind: FaultKind<DiskStall> = {
   ...neighbour,
   name: 'disk-stall',
+  mechanism: 'disk-stall',
   what: 'Stalls the disk of a data directory: writes hang, and reads still work.',
   details:
     'Freezes a file system that Haywire has made, which first syncs it. A process that writes waits without an ' +

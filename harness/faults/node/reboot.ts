@@ -49,6 +49,7 @@ export function rebootKindWith(ofProduct: (target: Target) => RebootSources | un
     details: 'The fault ends when the node answers in a new boot. Haywire does not reset a node that stays down.',
     graceful: true,
     effect: () => 'off',
+    mechanism: 'reboot',
     keepsPower: true,
     needs: [],
     step: { alias: 'reboot', make: node => reboot(node) },

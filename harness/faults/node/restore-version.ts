@@ -30,6 +30,7 @@ export const restoreVersionKind = (
   what: "Records a node's version before an upgrade, and restores it at the end.",
   details: 'If the version has changed, healing runs `upgrade.rollback` from the target file.',
   effect: () => 'unharmed',
+  mechanism: 'rollback',
   needs: ['upgrade'],
   lastsMs: upgradeLimitMs,
 

@@ -74,6 +74,7 @@ const killing = alsoInContainers<KillProcess>({
     'if it is enabled at boot and still down, and the units that stopped with it. ' +
     'Everything else is left to the product.',
   effect: () => 'hurt',
+  mechanism: 'kill',
   stops: ({ found }) => found?.service.inUnits ?? [],
   needs: ['root-shell'],
   step: faultStep({

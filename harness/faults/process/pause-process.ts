@@ -68,6 +68,7 @@ export const pauseProcessKind: FaultKind<PauseProcess> = alsoInPods<PauseProcess
     'Pauses all processes of its systemd unit, or those of one instance with the given names. ' +
     'The kernel still accepts connections.',
   effect: () => 'hurt',
+  mechanism: 'hang',
   needs: ['root-shell'],
   step: faultStep({
     parameters: { process: takes.listOf(takes.text), argument: optional(takes.text) },

@@ -1,7 +1,7 @@
 // The events of faults, and of power changes that no fault caused.
 import { z } from 'zod'
 import { messages, t, type ObjectOf } from './fields.ts'
-import { effects } from '../vocabulary.ts'
+import { effects, mechanisms } from '../vocabulary.ts'
 
 const phase = z.enum(['requested', 'proven', 'healed', 'proven-healed'])
 export type FaultPhase = z.infer<typeof phase>
@@ -45,6 +45,7 @@ export const faultEvent = z
       .describe('With proven or healed: how many milliseconds before this event the injection or the heal began.'),
     description: z.string().optional().describe('With requested, for a user-defined fault: what it does.'),
     effect: z.enum(effects).optional().describe('With requested: what it does to its node.'),
+    mechanism: z.enum(mechanisms).optional().describe('With requested, for some kinds: how it has that effect.'),
     plannedOutage: z.literal(true).optional().describe('With requested: the service may stop until the heal.'),
     dependents: z
       .array(z.string())

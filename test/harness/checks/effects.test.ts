@@ -1,7 +1,8 @@
 // Checks go by what a fault does to its node, whatever the fault is called.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
-import { effectByName, faultsOf } from '../../../harness/checks/analysis/faults.ts'
+import { effectByName, faultsOf, leasesOf } from '../../../harness/checks/analysis/faults.ts'
+import { mechanismByName } from '../../../harness/checks/analysis/old-faults.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
 import { faultKinds } from '../../../harness/systems/index.ts'
 import { closed } from '../../../harness/systems/zstack/checks/endpoints.ts'
@@ -25,6 +26,12 @@ test.each(stories)('$scenario: a fault that says what it does needs no name that
 test.each([...effectByName])('in histories that know its name alone %s is %s, as it is today', (name, effect) => {
   expect(faultsOf(viewOf({}, fault(1, 'it', name))).map(story => story.effect)).toEqual([effect])
   expect(faultKinds[name]?.effect({})).toBe(effect)
+})
+
+test.each([...mechanismByName])('%s has the mechanism %s, by its id or under any other', (name, mechanism) => {
+  const renamed = fault(1, 'it', 'mishap').map(event => ({ ...event, mechanism: faultKinds[name]?.mechanism }))
+  for (const events of [fault(1, 'it', name), renamed as HistoryEvent[]])
+    expect(leasesOf(viewOf({}, events)).map(one => one.mechanism)).toEqual([mechanism])
 })
 
 test('an effect that this version does not know leaves the name', () => {

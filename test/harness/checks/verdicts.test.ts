@@ -161,12 +161,11 @@ test('outage-shorter-than-bound', () => {
   expect(judge('outage-shorter-than-bound', outage({ outageMs: 3000 }))).toMatchInlineSnapshot(`
     {
       "at": [
-        1990,
+        2000,
         5000,
-        1800,
       ],
       "verdict": "unknown",
-      "why": "it is unknown whether the VIP answered within 3 s (outage): the TCP probe of vip got no answer for up to 3.01 s, starting at about 1.99 s, after off on primary-node; it is unknown whether the VIP answered within 3 s (outage): the HTTPS probe of vip got no answer for up to 3.2 s, starting at about 1.8 s, after off on primary-node",
+      "why": "an interruption of up to 3.01 s may have exceeded 3 s (outage): the TCP probe of vip got no answer for 3 s ± 10 ms, from 2 s to 5 s, after off on primary-node; an interruption of up to 3.2 s may have exceeded 3 s (outage): the HTTPS probe of vip got no answer for 3 s ± 200 ms, from 2 s to 5 s, after off on primary-node",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({}))).toMatchInlineSnapshot(`
@@ -189,7 +188,7 @@ test('outage-shorter-than-bound', () => {
         1800,
       ],
       "verdict": "unknown",
-      "why": "it is unknown whether the VIP answered within 2 s (outage): the TCP probe of vip has no samples for 3.01 s, from 1.99 s to 5 s, after off on primary-node; it is unknown whether the VIP answered within 2 s (outage): the HTTPS probe of vip has no samples for 3.2 s, from 1.8 s to 5 s, after off on primary-node",
+      "why": "an interruption of up to 3.01 s may have exceeded 2 s (outage): the TCP probe of vip has no samples from 1.99 s to 5 s, after off on primary-node; an interruption of up to 3.2 s may have exceeded 2 s (outage): the HTTPS probe of vip has no samples from 1.8 s to 5 s, after off on primary-node",
     }
   `)
   expect(
@@ -311,7 +310,7 @@ test('writes-stall-shorter-than-bound', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected an acknowledged account at least every 2 s (writeStall); there was none for 3 s, from 2 s to 5 s (2.9 s after cut on primary-node was proven at 2.1 s)",
+      "why": "expected an acknowledged account at least every 2 s (writeStall); no account was acknowledged for 3 s, from 2 s to 5 s, after cut on primary-node",
     }
   `)
   expect(

@@ -143,13 +143,10 @@ function fallenBehind(
   return [tooLate({ byMs, from: t - allowedMs, to: behind.at(-1)?.t ?? t }, finding(why, t))]
 }
 
-/** Faults that are meant to wipe a peer's database. */
-const emptying = ['database-destroyed', 'database-damaged']
-
 /** Finds the first sample in which a peer had fewer settings than before, as after a start without its database. */
 function fallenBack(view: ScenarioView, { node, readings }: Peer): Finding[] {
   const { acknowledged, until } = writtenIn(view)
-  const emptied = faultsOf(view).some(fault => fault.node === node && emptying.includes(fault.fault))
+  const emptied = faultsOf(view).some(fault => fault.node === node && fault.mechanism === 'data-loss')
   // Only this scenario's settings count: those of an earlier one may be deleted at any time.
   const own = Object.keys(highestOf(acknowledged.map(({ name }) => name)))
   const had: Record<string, number> = {}

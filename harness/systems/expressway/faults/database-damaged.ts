@@ -28,6 +28,7 @@ export function databaseDamaged(node: NodeLike): Fault<Record<string, never>> {
 export const databaseDamagedKind: FaultKind<Record<string, never>> = {
   ...restartedKind,
   name: 'database-damaged',
+  mechanism: 'data-loss',
   what: `Overwrites the schema file of a peer’s database (${file}) and restarts its software.`,
   details: 'Healing restores the file, unless the peer has a new one, and waits until the web UI is back.',
   needs: ['root-shell'],

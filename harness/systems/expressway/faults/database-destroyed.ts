@@ -16,6 +16,7 @@ export function databaseDestroyed(node: NodeLike): Fault<Record<string, never>> 
 export const databaseDestroyedKind: FaultKind<Record<string, never>> = {
   ...restartedKind,
   name: 'database-destroyed',
+  mechanism: 'data-loss',
   what: 'Destroys a peer’s database (clusterdb_destroy_and_purge_data.sh), which restarts its software.',
   details: 'Healing waits until the web UI is back. The data comes from the other peers or from a backup.',
   needs: ['root-shell'],

@@ -33,6 +33,7 @@ export const killServiceKind: FaultKind<Killed> = {
     'Kills all processes of its systemd unit, or those of one instance with that name. ' +
     'Healing runs `onNodes.start`, if it is set.',
   effect: parameters => (parameters.mayStayDown ? 'stopped' : killProcessKind.effect(parameters)),
+  mechanism: 'kill-until-heal',
   step: faultStep({
     parameters: { service: takes.service },
     make: (node, { service }, { t, isStandby }) => t.killService(node, service, { mayStayDown: isStandby }),

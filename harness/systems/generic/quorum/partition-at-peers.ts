@@ -28,6 +28,7 @@ export const partitionAtPeersKind: FaultKind<PartitionAtPeers> = {
     'Every other node drops the packets from and to this node. Clients still reach it, and it still receives ' +
     'multicast. The node must be running when the partition begins.',
   effect: () => 'cut-apart',
+  mechanism: 'blocked-by-peers',
   drops: ({ rules }) => ({ direction: 'both', peers: rules.map(({ peer }) => peer) }),
   needs: ['packet-filter'],
   whyImpossible: ({ rules: [first] }, _node, target) =>

@@ -8,7 +8,6 @@ import { sayMs } from '../../../time/duration.ts'
 import type { StepEvent } from '../../../history/history.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import type { BusinessVm, PlatformWord } from '../access/platform.ts'
-import { storedId } from '../../../history/stored-ids.ts'
 
 /** The `action` of a step that starts a VM, on the VM's uuid. */
 export const startVmAction = 'start-vm'
@@ -43,14 +42,12 @@ export function judgeStart(
   return { broken: finding(`expected ${expected}; ${started} (${sinceFault(view, t)})`, t) }
 }
 
-/** Healing the faults save-platform-state and maintenance starts the VMs that ran before them. */
+/** A step may start the VM, and so may the heal of a fault that shut it down. */
 function isAskedFor(view: ScenarioView, vm: BusinessVm, t: number, afterMs: number): boolean {
   const { steps } = evidenceOf(view)
   const endOf = (step: string): number =>
     steps.find(other => other.step === step && other.phase === 'end')?.t ?? Infinity
-  const heals = faultsOf(view).filter(({ fault }) =>
-    [storedId('fault', 'save-platform-state'), 'maintenance'].includes(fault),
-  )
+  const heals = faultsOf(view).filter(({ mechanism }) => mechanism === 'vm-shutdown')
   return [
     ...steps.flatMap(one => (one.phase === 'begin' && starts(one, vm) ? { from: one.t, to: endOf(one.step) } : [])),
     ...heals.map(fault => ({ from: healBegan(fault), to: ended(fault) })),

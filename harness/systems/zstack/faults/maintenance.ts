@@ -31,6 +31,7 @@ export const maintenanceKind: FaultKind<Maintenance> = {
   details:
     'Healing enables the host and starts any VMs that maintenance mode stopped. The node itself and the management VM are not affected.',
   effect: () => 'unharmed',
+  mechanism: 'vm-shutdown',
   needs: [],
   step: { handsOver: true, make: node => maintenance(node) },
 

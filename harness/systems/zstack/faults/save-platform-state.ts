@@ -39,6 +39,7 @@ export const savePlatformStateKind: FaultKind<SavePlatformState> = {
   what: "Saves the platform's state before manual changes in the web UI.",
   details: 'Changes nothing by itself. Healing restores the states of the hosts, their VMs and the global HA switch.',
   effect: () => 'unharmed',
+  mechanism: 'vm-shutdown',
   needs: [],
   prepare: (_parameters, _node, context) =>
     loggedIn(context, async api => {

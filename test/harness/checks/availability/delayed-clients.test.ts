@@ -61,3 +61,11 @@ test('a long pause after the heal hides no stall', () => {
 test('a long pause is missing evidence', () => {
   expect(verdictOf([5, 9], 45_000)).toBe('unknown')
 })
+
+test('a stall with a long pause in it is reported whole', () => {
+  const stall = [...refusals(2, 2.6), ...refusals(6.5, 7.1)]
+  const view = viewOf({ writeStallMs: 45_000 }, acks(0, 2), fault(2, 'cut'), stall, acks(7.1, 30), heal(25, 'cut'))
+  const { ms, errorMs } = scenarioOutages(view)[0]
+  expect(ms + errorMs).toBeCloseTo(5100, -2)
+  expect(ms - errorMs).toBeLessThan(1200)
+})

@@ -53,7 +53,7 @@ test.each([
 })
 
 test('an unknown result gives the upper bound that exceeds the limit', () => {
-  expect(resultOf(frozenFor(25_800)).why).toContain('got no answer for up to 25.81 s, starting at about 10.2 s')
+  expect(resultOf(frozenFor(25_800)).why).toContain('an interruption of up to 25.81 s may have exceeded 25 s')
 })
 
 test('the usual latency of a server does not add to the time in which it refused requests', () => {
