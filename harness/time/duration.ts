@@ -28,6 +28,15 @@ export function saySeconds(ms: number, decimals: number): string {
   return `${(ms / 1000).toFixed(decimals)} s`
 }
 
+/** A duration as its author wrote it, unless it has more milliseconds than people read: `157000ms` is `2min 37s`. */
+export function sayDuration(duration: string): string {
+  if (!/^\d{4,}(\.\d+)?ms$/.test(duration)) return duration
+  const tenths = Math.round(milliseconds(duration) / 100)
+  if (tenths < 1200) return `${tenths / 10}s`
+  const seconds = Math.round(tenths / 10)
+  return `${Math.floor(seconds / 60)}min${seconds % 60 === 0 ? '' : ` ${seconds % 60}s`}`
+}
+
 /** The longer of a default duration and a target's own limit. */
 export function atLeast(usual: Duration, ownMs: number): Duration {
   if (milliseconds(usual) >= ownMs) return usual

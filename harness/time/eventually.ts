@@ -4,7 +4,7 @@ import { textOf } from '../text/error-text.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError } from '../access.ts'
 import { Unreadable } from '../unreadable.ts'
-import { milliseconds, sayMs, type Duration } from './duration.ts'
+import { milliseconds, sayDuration, sayMs, type Duration } from './duration.ts'
 import { either, limited } from './deadline.ts'
 import { currentTape, isReplaying } from '../tape.ts'
 
@@ -91,7 +91,7 @@ export async function eventually<T>(
     if (found.final) throw new NotObserved(`gave up after ${sayMs(tookMs)}: ${what}`, log.entries, found.error)
     // A replay has nothing to wait for once its answers repeat.
     const isSpent = isReplaying() && position === currentTape()?.position
-    if (isLast || isSpent) throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
+    if (isLast || isSpent) throw new NotObserved(`not within ${sayDuration(within)}: ${what}`, log.entries, lastError)
     if (!isReplaying()) await nextPoll(everyMs, limit.signal, changed)
     signal.throwIfAborted()
   }
@@ -132,7 +132,7 @@ export async function always<T>(
     const tookMs = performance.now() - started
     if (!found.satisfied)
       throw new NotObserved(
-        `not true for ${duration}, failed after ${sayMs(tookMs)}: ${what}`,
+        `not true for ${sayDuration(duration)}, failed after ${sayMs(tookMs)}: ${what}`,
         log.entries,
         found.error,
       )

@@ -16,7 +16,7 @@ ${source && html`<img alt="" src="${source}">`}</header>`
     }
     case 'heading':
       return block.level === 2
-        ? html`<h2 class="${block.startsPage && 'starts-page'}">${block.text}</h2>`
+        ? html`<h2 class="${block.closes ? 'closing' : block.startsPage && 'starts-page'}">${block.text}</h2>`
         : html`<h3>${block.text}</h3>`
     case 'text':
       return html`<div class="${block.framed ? 'notice' : 'text'}">${cell(block.lines)}</div>`

@@ -6,7 +6,7 @@ import type { Shot } from './printed-picture.ts'
 
 export type Block =
   | { kind: 'title'; above: string; title: string; logo: Picture | undefined }
-  | { kind: 'heading'; text: string; level: 2 | 3; startsPage?: true }
+  | { kind: 'heading'; text: string; level: 2 | 3; startsPage?: true; closes?: true }
   | { kind: 'text'; lines: Cell; framed?: true }
   | { kind: 'verdict'; tone: Tone; decision: string; lead: string }
   | { kind: 'facts'; columns: 1 | 2; facts: [name: string, value: Cell][] }
@@ -70,6 +70,11 @@ export function heading(text: string): Block {
 
 export function pageHeading(text: string): Block {
   return { kind: 'heading', text, level: 2, startsPage: true }
+}
+
+/** All that follows it stays on one page. Word cannot express that, and starts a new page. */
+export function closingHeading(text: string): Block {
+  return { kind: 'heading', text, level: 2, startsPage: true, closes: true }
 }
 
 export function subheading(text: string): Block {

@@ -315,7 +315,7 @@ const english = {
   'all-acknowledged-ones-there-in-end': 'No acknowledged write was lost.',
   'acknowledged-ones-lost': 'Acknowledged writes lost ({number}):',
   'what-had-to-hold': 'Checks',
-  exemptions: 'Exemptions in individual tests',
+  exemptions: 'Not tested in individual tests',
   procedure: 'Procedure',
   'remarks-of-those-present': 'Comments by witnesses',
   'witnessed-by-remarks': 'Witnessed by, comments:',

@@ -47,9 +47,9 @@ ${made.filter(tally => triedIn(tally) > 0).map(({ thing, acknowledged, refused, 
 ${to > from && timeline(scenario, run, words)}
 ${checks.length > 0 && html`<h4>${t('what-had-to-hold')}</h4>${checkTable(scenario, words)}`}
 ${scope.tolerances.length > 0 && html`<h4>${t('tolerances-that-were-applied')}</h4><ul>${scope.tolerances.map(({ check, name, allows }) => html`<li>${allows || name} <span class="mono">(${check})</span></li>`)}</ul>`}
-${stages.length > 0 && html`<h4>${t('procedure')}</h4>${stepTable(scenario, run, words)}`}
 ${remarks.length > 0 && html`<h4>${t('remarks-of-those-present')}</h4><ul>${remarks.map(({ t: at, who, text, severity }) => html`<li>${momentIn(run, at)} <b>${who}</b>${severity && ` (${t('reservation')}, ${t(severityPhrase[severity])})`}: ${text}</li>`)}</ul>`}
 <p class="witness">${t('witnessed-by-remarks')} <span class="blank"></span></p>
+${stages.length > 0 && html`<h4>${t('procedure')}</h4>${stepTable(scenario, run, words)}`}
 </section>`
 }
 

@@ -1,7 +1,17 @@
 // The pages to sign: the decision, the system with its objectives, the tests, and the signatures.
 import { stableTarget } from '../ci/stable-names.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
-import { heading, orBlank, pageHeading, paragraph, small, subheading, type Block, type Cell } from './blocks.ts'
+import {
+  closingHeading,
+  heading,
+  orBlank,
+  pageHeading,
+  paragraph,
+  small,
+  subheading,
+  type Block,
+  type Cell,
+} from './blocks.ts'
 import { caseRecord, caseTable } from './cases.ts'
 import { cover, decisionTone, decisionWords } from './cover.ts'
 import { matrixTable } from './matrix.ts'
@@ -11,6 +21,7 @@ import type { AcceptanceReport } from './report.ts'
 import { checkList, testTable } from './results.ts'
 import { outOfScopeIn } from './out-of-scope.ts'
 import { remainingChanges } from './remaining-changes.ts'
+import { casesRunBy } from '../test-plan/places.ts'
 import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 export function signedPages(report: AcceptanceReport): Block[] {
@@ -41,7 +52,7 @@ export function signedPages(report: AcceptanceReport): Block[] {
     heading(t('deviations')),
     ...deviations(report),
     ...remainingChanges(report),
-    pageHeading(t('reservations')),
+    closingHeading(t('reservations')),
     ...openIssues(report),
     subheading(t('conditions-of-use-and-what')),
     facts([
@@ -63,10 +74,12 @@ function notInScope({ details, verdict, runs, words }: AcceptanceReport): string
 }
 
 /** One row for each phase and reason. The annex names them for each test. */
-function exemptions({ verdict, words: { t, translate, translateReason } }: AcceptanceReport): Block[] {
+function exemptions({ verdict, plan, words: { t, translate, translateReason } }: AcceptanceReport): Block[] {
+  const casesOf = (those: { scenario?: string }[]): string =>
+    [...new Set(those.flatMap(({ scenario = '' }) => casesRunBy(scenario, plan)))].join(', ')
   const rows = Array.from(Map.groupBy(verdict.scope.exemptions ?? [], sayExemption), ([when, those]) => [
     [[...new Set(those.map(({ title }) => translate(title)))].join(', ')],
-    [translateReason(when)],
+    [[casesOf(those), translateReason(when)].filter(Boolean).join(': ')],
   ])
   const columns: [string, number][] = [
     [t('check'), 50],

@@ -6,10 +6,12 @@ import type { Reason, StepReport } from '../model.ts'
 import { nightsOf } from '../trends/nightly-runs.ts'
 import type { RunFile } from '../run-file.ts'
 import { count, precise, sayCounted } from '../say.ts'
+import { casesRunBy, placesIn } from '../test-plan/places.ts'
 import { sayCases } from '../test-plan/words.ts'
 import { changesOf, countedResult, type RunReport } from '../test-plan/results.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { lacking, sayScope } from '../verdict/scope.ts'
+import { untestedLines } from '../verdict/untested.ts'
 import { script, style } from './assets.ts'
 import type { Baseline } from './baseline.ts'
 import { failureLink } from './failure-part.ts'
@@ -20,6 +22,7 @@ import { listedScenarios, overviewSection, type Concluded, type ListedScenario }
 import { packScenario, type PackedScenario } from './pack.ts'
 import { runChecksSection, scenarioSection } from './scenario.ts'
 import { scopeSection } from './scope.ts'
+import { leadingTimeline } from './leading-timeline.ts'
 import { evidenceShownBy, planSections } from './test-plan.ts'
 import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayDataLoss, sayLost } from './words.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
@@ -53,8 +56,6 @@ export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageO
   const tested = opensOnFailure && testedLine(report)
   const sections = report.scenarios.map((scenario, index) => {
     const trend = nights.length > 0 ? nightsOf(scenario.id, nights) : undefined
-    const attempts = report.plan?.cases.flatMap(one => one.attempts)
-    const cases = attempts?.findLast(attempt => attempt.scenario.id === scenario.id)?.chain ?? []
     return scenarioSection(scenario, {
       number: index + 1,
       several,
@@ -62,7 +63,7 @@ export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageO
       packed: packed[index],
       known,
       shown,
-      cases,
+      cases: casesRunBy(scenario.id, report.plan),
       tested,
     })
   })
@@ -81,10 +82,11 @@ ${icons}
 ${verdictFirst(report, { ...options, known, listed, packed })}
 <main>
 ${changesSection(changesOf({ ...report, remainingChanges: concluded?.remainingChanges ?? report.remainingChanges }))}
+${plan && report.ending === 'pass' && leadingTimeline(report, packed)}
 ${plan ?? (several && overviewSection(listed, known))}
 ${sections}
 ${runChecksSection(report.runChecks)}
-${scopeSection(report.scope)}
+${scopeSection(report.scope, placesIn(report.scenarios, report.plan))}
 ${aboutTheRun(report)}
 ${howToRead(report)}
 </main>
@@ -120,9 +122,8 @@ function verdictFirst(report: RunReport, shown: Shown): Markup {
 <p class="brand"><span><b>Haywire</b> · high-availability test report</span><span>${report.target.name} · <time datetime="${report.startedAt}">${sayDate(report.startedAt)}</time></span></p>
 <h1>${icon(tone)} ${text}</h1>
 ${testedLine(report)}
-${plan && html`<p class="lead"><b>${sentence(plan.title)} ${sayCases(plan)}.</b></p>`}
-<p class="lead"><b>${sentence(sayScope(report.scope))}</b></p>
-<p class="lead">${leadOf(report, concluded?.takes !== undefined || plan !== undefined)}</p>
+<p class="lead"><b>${plan && `${sentence(plan.title)} ${sayCases(plan)}. `}${sentence(sayScope(report.scope))}</b></p>
+<p class="lead">${leadOf(report, concluded?.takes !== undefined || plan !== undefined)}${untestedNotice(report)}</p>
 ${concluded?.takes && (resumedNotice(concluded) || rerunNotice(report, concluded.takes))}
 ${report.planted.map(({ name, what }) => html`<p class="lead"><b>Planted defect: <span class="mono">${name}</span>.</b> ${what}</p>`)}
 ${report.without.length > 0 && html`<p class="lead"><b>Checks disabled with --without:</b> ${report.without.map((check, index) => html`${index > 0 && ', '}<span class="mono">${check}</span>`)}. Failures that only these checks detect would go unnoticed.</p>`}
@@ -130,6 +131,13 @@ ${knownNotice(listed, known)}${expectedNotice(report)}
 ${reasonsFirst(report, shown)}
 ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 </div></header>`
+}
+
+/** The scope section has the rest. */
+function untestedNotice({ ending, scope, scenarios, plan }: RunReport): Markup | false {
+  const [first, ...others] = ending === 'pass' ? untestedLines(scope, placesIn(scenarios, plan)) : []
+  const rest = others.length > 0 && html` <a href="#scope">What else was not tested</a>`
+  return first !== undefined && html` ${sentence(first)}${rest}`
 }
 
 function changesSection(changes: RemainingChange[]): Markup | false {

@@ -1,20 +1,19 @@
 // The section of report.html that says what the verdict does not cover, and which tolerances were applied.
 import { sayCheck } from '../verdict/check-titles.ts'
-import { sayNoLimit, type RunScope } from '../verdict/scope.ts'
+import { lacking, sayNoLimit, type NotChecked, type RunScope } from '../verdict/scope.ts'
+import { untestedLines, type Places } from '../verdict/untested.ts'
 import { html, withCode, type Markup } from './markup.ts'
 import { expectedLines } from '../verdict/qualified.ts'
 
-export function scopeSection(scope: RunScope): Markup | false {
+export function scopeSection(scope: RunScope, places: Places = []): Markup | false {
   const { notChecked, skipped, noLimit, caveats, tolerances } = scope
   const parts = [
     part('Expected failures', expectedLines(scope)),
     part(
       'Not checked',
-      [...Map.groupBy(notChecked, ({ why }) => why)].map(
-        ([why, items]) =>
-          `${[...new Set(items.map(item => ('check' in item ? sayCheck(item) : item.assertion)))].join(', ')}: ${why}`,
-      ),
+      [...Map.groupBy(lacking(notChecked), ({ why }) => why)].map(([why, items]) => `${sayChecks(items)}: ${why}`),
     ),
+    part('Left out on purpose', untestedLines(scope, places, sayChecks)),
     part(
       'Scenarios skipped',
       [...Map.groupBy(skipped, ({ why }) => why)].map(([why, all]) =>
@@ -35,8 +34,12 @@ export function scopeSection(scope: RunScope): Markup | false {
   ].filter(part => part !== false)
   return (
     parts.length > 0 &&
-    html`<section class="card"><h2>Scope of this verdict</h2><dl class="facts">${parts}</dl></section>`
+    html`<section class="card" id="scope"><h2>Scope of this verdict</h2><dl class="facts">${parts}</dl></section>`
   )
+}
+
+function sayChecks(items: NotChecked[]): string {
+  return [...new Set(items.map(item => ('check' in item ? sayCheck(item) : item.assertion)))].join(', ')
 }
 
 function part(title: string, items: (Markup | string)[]): Markup | false {

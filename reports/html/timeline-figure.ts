@@ -7,21 +7,28 @@ import type { PackedScenario } from './pack.ts'
 import type { TimelineData } from './timeline-data.ts'
 import { sayDate, shortened } from './words.ts'
 
+/** The page's script fills it with the facts under the cursor. */
+export const readout = html`<dl class="readout" tabindex="0" aria-label="At the cursor" aria-live="polite"></dl>`
+
 export function timelineFigure({ title }: ScenarioReport, number: number, packed: PackedScenario): Markup {
   const { timeline, logs } = packed
   const hasLogs = logs.nodes.length > 0
   return html`<figure data-timeline="${number}" class="${hasLogs && 'with-logs'}">
-<div class="chart"><div class="tools"><h3>Timeline</h3>${zoomButtons(timeline)}
-<span class="muted mouse">Click to keep the cursor, drag to zoom, shift-drag to move.</span></div>
-<canvas tabindex="0" role="img" aria-label="Timeline of ${title}. Arrow keys move the cursor, plus and minus zoom,
-n and p go to the next and previous event; the facts under the cursor follow."></canvas>
-<ul class="legend"></ul></div>
-<div class="beside"><dl class="readout" tabindex="0" aria-label="At the cursor" aria-live="polite"></dl>
+${timelineChart(timeline, { heading: 'Timeline', title })}
+<div class="beside">${readout}
 ${hasLogs && logPane(number, logs)}</div>
 <figcaption class="muted">${captionOf(packed).join(' ')}</figcaption>
 ${dataBlock(`timeline-${number}`, timeline)}
 <noscript><p class="muted">The timeline and the logs need JavaScript. The results below are text.</p></noscript>
 </figure>${excerptPart(logs)}`
+}
+
+export function timelineChart(timeline: TimelineData, { heading, title }: { heading: string; title: string }): Markup {
+  return html`<div class="chart"><div class="tools"><h3>${heading}</h3>${zoomButtons(timeline)}
+<span class="muted mouse">Click to keep the cursor, drag to zoom, shift-drag to move.</span></div>
+<canvas tabindex="0" role="img" aria-label="Timeline of ${title}. Arrow keys move the cursor, plus and minus zoom,
+n and p go to the next and previous event; the facts under the cursor follow."></canvas>
+<ul class="legend"></ul></div>`
 }
 
 /** Of more outages, only the longest get a button. */

@@ -7,6 +7,7 @@ import { countedEnding, rerunOf, startLogsFolder, type Ending, type ScenarioEnd 
 import { count, inShort } from '../say.ts'
 import { planRunAt } from '../test-plan/earlier-runs.ts'
 import { openPlan } from '../test-plan/open-plan.ts'
+import { placesIn } from '../test-plan/places.ts'
 import type { PlanResults } from '../test-plan/results.ts'
 import { sayCases } from '../test-plan/words.ts'
 import { sayCheck } from '../verdict/check-titles.ts'
@@ -18,7 +19,7 @@ import { figureLines } from './figure-lines.ts'
 import { LogQuotes } from './log-quotes.ts'
 import { caseLines } from './plan-lines.ts'
 import { atMost, findingIn, reasonLines } from './reason-lines.ts'
-import { noteLines, untestedLine } from './scope-lines.ts'
+import { passLines, untestedLine } from './scope-lines.ts'
 import { withPlainIds } from '../plain-ids.ts'
 import { changeLines } from './change-lines.ts'
 import { changesToShow } from '../verdict/remaining-changes.ts'
@@ -39,6 +40,8 @@ export const words: Record<Ending, string> = {
 
 /** The length of the summary of one scenario, in lines. Instructions for healing by hand may exceed it. */
 const mostLines = { pass: 8, other: 15 }
+/** A test plan's summary lists its cases, and still has this many lines for what it left out. */
+const planRoom = 3
 
 /** With a glossary, a failure quotes the nodes' logs, and a test plan lists its cases instead of scenarios. */
 export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): string {
@@ -69,7 +72,7 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
     ? [...(isResumed ? [] : caseLines(plan)), ...whyLines(besidesCases(run, plan), room, logs)]
     : whyLines(run, room, logs)
   const notes = [
-    ...(passed ? noteLines(run.scope, room) : []),
+    ...(passed ? passLines(run.scope, placesIn(run.scenarios, plan), plan ? Math.max(room, planRoom) : room) : []),
     ...changeLines(changesToShow(run.remainingChanges, passed)),
   ]
   return withPlainIds(
@@ -77,7 +80,7 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   )
 }
 
-/** `PASSED: 7 checks passed, 9 not checked (data loss, …); no limit set for the 540 s outage` */
+/** `PASSED: 7 checks passed (no split brain), 9 not checked (data loss, …); no limit set for the 540 s outage` */
 export function headline({ verdict, scope, damage, scenarios }: RunVerdict): string {
   const flaky = scenarios.filter(one => one.flaky).length
   const word = qualified(words[verdict], { verdict, scope }).toUpperCase()

@@ -1,7 +1,7 @@
 // Shows a run's progress: one line for each notable step and, on a terminal, the current state of endpoints and nodes.
 import { setTimeout as pause } from 'node:timers/promises'
 import { stepsCheck } from '../../harness/history/vocabulary.ts'
-import { sayMs, saySeconds } from '../../harness/time/duration.ts'
+import { sayDuration, sayMs, saySeconds } from '../../harness/time/duration.ts'
 import { customChecksIn } from '../../harness/check.ts'
 import type { HistoryEvent, PauseEvent, SampleEvent, StepEvent } from '../../harness/history/history.ts'
 import { HistoryTail } from '../../harness/history/tail.ts'
@@ -223,7 +223,9 @@ function takeStep(
     const mark = outcome === 'fail' ? paint('red', '✗') : paint('yellow', '?')
     // After a wait, the first line of `observed` only repeats the title.
     const seen =
-      seenLast === undefined ? observed : `${within ? `not within ${within}; ` : ''}last observed: ${seenLast}`
+      seenLast === undefined
+        ? observed
+        : `${within ? `not within ${sayDuration(within)}; ` : ''}last observed: ${seenLast}`
     return line(`${mark} ${oneLine(title)}: ${plain(seen ?? 'nothing observed').split('\n')[0]}`)
   }
   if (state.held?.stage === stage) {
@@ -302,7 +304,7 @@ function happening(state: LiveState): { text: string; t: number; step?: StepEven
 /** The title of an assertion must not read as a fact before it has passed. */
 function sayStep({ title, check, for: length }: StepEvent): string {
   if (length === undefined) return `waiting for the step "${title}"`
-  return check === undefined ? `${title}, for ${length}` : `checking "${title}" for ${length}`
+  return `${check === undefined ? `${title},` : `checking "${title}"`} for ${sayDuration(length)}`
 }
 
 function betweenTasks({ scenario, hasEnded }: LiveState): string {

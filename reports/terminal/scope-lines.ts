@@ -3,6 +3,7 @@ import { isServiceId } from '../../harness/target/untested.ts'
 import { oneLine } from '../redact.ts'
 import { count, sayFirst } from '../say.ts'
 import { lacking, notCheckedName, notCheckedTitle, type Scope } from '../verdict/scope.ts'
+import { untestedLines, type Places } from '../verdict/untested.ts'
 import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 const shownGroups = 6
@@ -35,13 +36,24 @@ export function untestedLine({ notChecked }: Scope): string[] {
   return ids.length > 0 ? [oneLine(`not checked: ${sayFirst(ids, 6)}`)] : []
 }
 
-/** How a pass is weaker than it looks. The remedy that ends a note in parentheses is left to the report. */
-export function noteLines({ caveats }: Scope, room: number): string[] {
-  const shown = caveats.slice(0, Math.max(1, room)).map(caveat => oneLine(caveat.replace(/ \([^()]*`[^()]*\)$/, '')))
-  const more = rest(caveats.length - shown.length, 'note')
-  return shown.map((note, index) => [`note: ${note}`, ...(index === shown.length - 1 ? more : [])].join('; '))
+/** What a pass did not test, and how it is weaker than it looks. Each of the two gets a line even without room. */
+export function passLines(scope: Scope, places: Places, room: number): string[] {
+  const untested = fitted(untestedLines(scope, places), room - Math.min(1, scope.caveats.length))
+  return [...untested, ...noteLines(scope, room - untested.length)]
 }
 
-function rest(number: number, thing: string): string[] {
-  return number > 0 ? [`and ${count(number, `more ${thing}`)}, in the report`] : []
+/** The remedy that ends a note in parentheses is left to the report. */
+export function noteLines({ caveats }: Scope, room: number): string[] {
+  const notes = caveats.map(caveat => `note: ${caveat.replace(/ \([^()]*`[^()]*\)$/, '')}`)
+  return fitted(notes, room, 'note')
+}
+
+function fitted(lines: string[], room: number, thing?: string): string[] {
+  const shown = lines.slice(0, Math.max(1, room)).map(oneLine)
+  const more = rest(lines.length - shown.length, thing)
+  return shown.map((line, index) => [line, ...(index === shown.length - 1 ? more : [])].join('; '))
+}
+
+function rest(number: number, thing?: string): string[] {
+  return number > 0 ? [`and ${thing ? count(number, `more ${thing}`) : `${number} more`}, in the report`] : []
 }

@@ -1,6 +1,6 @@
 // The scope of a verdict: what was checked, what was not, which limits were missing and which tolerances were applied.
 import { message } from '../../harness/message.ts'
-import { customChecksIn, type Outage } from '../../harness/check.ts'
+import { customChecksIn } from '../../harness/check.ts'
 import type { ScenarioHead } from '../../harness/history/frames.ts'
 import type { ExpectedFailure, HistoryEvent, Outcome, StepEvent } from '../../harness/history/history.ts'
 import { retiredTolerances } from '../../harness/history/retired-tolerances.ts'
@@ -11,9 +11,9 @@ import { withTitles } from './check-titles.ts'
 import { hasNoLimit, limitOf } from './figures.ts'
 import type { ObservedScenario } from './observed.ts'
 import { unprovenUndosIn } from './remaining-changes.ts'
-import { topicsOf } from './topics.ts'
+import { topicIn, topicsOf } from './topics.ts'
 import type { CheckVerdict } from './recorded.ts'
-import type { Topic } from '../../harness/topic.ts'
+import { isCritical, topics, type Topic } from '../../harness/topic.ts'
 import { isServiceId, untestedIn } from '../../harness/target/untested.ts'
 import type { Exemption } from '../../harness/scenario/exemption.ts'
 
@@ -22,13 +22,15 @@ export interface Scope {
   passed: number
   failed: number
   undecided: number
+  /** which of data loss and split brain at least one scenario has ruled out in all of its phases */
+  ruledOut?: Topic[]
   notChecked: NotChecked[]
   /** the checks that a scenario keeps from judging one of its phases; `--strict` accepts them */
   exemptions?: (Exemption & { scenario?: string; title: string; topic?: Topic })[]
   /** the entries of `--expected-failures` for the scenarios that began */
   expectedFailures?: ExpectedResult[]
-  /** outages that were measured but compared with no limit */
-  noLimit: { scenario?: string; fault: string; node: string; ms: number }[]
+  /** outages that were measured but compared with no limit; with `onlyReads`, the same fault's write stall had one */
+  noLimit: { scenario?: string; fault: string; node: string; ms: number; onlyReads?: true }[]
   /** ways in which the evidence is weaker than the checks suggest */
   caveats: string[]
   /** nodes that were not seen as primary; absent if no primary was seen */
@@ -67,30 +69,40 @@ export function leavesOut({ notChecked, noLimit, skipped = [] }: Scope & Partial
   return lacking(notChecked).length + noLimit.length + skipped.length > 0
 }
 
-/** `7 checks passed, 9 not checked (data loss, …); no limit set for the 540 s outage` */
+/**
+ * `7 checks passed (no split brain), 9 not checked (data loss, …); no limit set for the 540 s outage`.
+ * `untestedLines` has what does not apply or is exempt.
+ */
 export function sayScope(scope: Scope & Partial<RunScope>): string {
-  const { passed, failed, undecided, exemptions = [] } = scope
+  const { passed, failed, undecided } = scope
   const notChecked = lacking(scope.notChecked)
-  const declared = scope.notChecked.filter(({ notApplicable }) => notApplicable)
   const expected = new Set(expectedThat('failed', scope).map(({ scenario, check }) => `${scenario} ${check}`)).size
   const absent = expectedThat('passed', scope).length
+  const proven = provenIn(scope).map(topic => `no ${topic}`)
   const counts = (
     [
       [failed, expected > 0 ? `failed (${expected} expected)` : 'failed'],
       [undecided, 'inconclusive'],
-      [passed, 'passed'],
+      [passed, proven.length > 0 ? `passed (${proven.join(', ')})` : 'passed'],
       [notChecked.length, `not checked (${sayTopics(notChecked)})`],
-      [declared.length, `not applicable (${sayTopics(declared)})`],
     ] as const
   )
     .filter(([number]) => number > 0)
     .map(([number, state], index) => `${index === 0 ? count(number, 'check') : number} ${state}`)
-  const lost = scope.tolerances.some(({ name }) => name === 'accepted-data-loss')
-    ? ['data was lost within the limit']
-    : []
-  const exempt = exemptions.length > 0 ? [`${count(exemptions.length, 'exemption')} (${sayTopics(exemptions)})`] : []
+  const lost = hasAcceptedLoss(scope) ? ['data was lost within the limit'] : []
   const fixed = absent > 0 ? [`${count(absent, 'expected failure')} did not occur`] : []
-  return [counts.join(', ') || 'nothing was checked', ...fixed, ...exempt, ...lost, ...sayGaps(scope)].join('; ')
+  return [counts.join(', ') || 'nothing was checked', ...fixed, ...lost, ...sayGaps(scope)].join('; ')
+}
+
+/** A headline claims nothing that another of its parts, or a check without a pass, could contradict. */
+function provenIn(scope: Scope): Topic[] {
+  const { passed, failed, undecided, ruledOut = [], notChecked } = scope
+  const open = [...lacking(notChecked).map(({ topic }) => topic), hasAcceptedLoss(scope) && 'data loss']
+  return passed > 0 && failed + undecided === 0 ? ruledOut.filter(topic => !open.includes(topic)) : []
+}
+
+function hasAcceptedLoss({ tolerances }: Scope): boolean {
+  return tolerances.some(({ name }) => name === 'accepted-data-loss')
 }
 
 /** The part of `sayScope` that is about what was left out. */
@@ -104,6 +116,8 @@ export function sayLeftOut(scope: Scope & Partial<RunScope>): string {
 export function sayNoLimit({ noLimit }: Scope): string {
   const longest = roughly(Math.max(0, ...noLimit.map(({ ms }) => ms)))
   const number = noLimit.length
+  if (noLimit.every(({ onlyReads }) => onlyReads))
+    return message('reason.no-limit-for-reads', 'no limit set for reads, which failed for up to {longest}', { longest })
   return number === 1
     ? message('reason.no-limit-for-one', 'no limit set for the {longest} outage', { longest })
     : message('reason.no-limit-for-several', 'no limit set for {number} outages of up to {longest}', {
@@ -161,13 +175,17 @@ export function scopeOf(
   const exemptions = view.exemptions
     .filter(({ check, during }) => during !== 'scenario' || !verdicts.some(verdict => verdict.check === check))
     .map(exemption => ({ ...where, ...exemption }))
+  const topicsIn = (items: { check: string }[]): Topic[] =>
+    items.flatMap(({ check }) => topicIn(checks, check).topic ?? [])
+  const passed = topicsIn(verdicts.filter(({ verdict }) => verdict === 'pass'))
   return {
     ...countedScope(verdicts, tolerancesOfChecks(checks)),
+    ...ruledOutAmong(passed.filter(topic => !topicsIn(exemptions).includes(topic))),
     ...(neverPrimary && { neverPrimary }),
     ...(sparedProxies.length > 0 && { sparedProxies }),
     notChecked: notCheckedIn(view, verdicts, { checks, without }).map(item => ({ ...where, ...item })),
     ...(exemptions.length > 0 && { exemptions: withTitles(exemptions, checks) }),
-    noLimit: outagesWithoutLimit(view).map(({ fault, node, ms }) => ({ ...where, fault, node, ms })),
+    noLimit: outagesWithoutLimit(view).map(outage => ({ ...where, ...outage })),
     caveats: [
       ...unprovenUndosIn(view.outline),
       ...view.caveats,
@@ -178,14 +196,22 @@ export function scopeOf(
 }
 
 /** At most one for each fault. Its longest outage may be a write stall that has a limit, while its reads have none. */
-function outagesWithoutLimit(view: ObservedScenario): Outage[] {
+function outagesWithoutLimit(view: ObservedScenario): Scope['noLimit'] {
   const { outages = [], sightings = [] } = view.measures
   const mayLackLimit = view.bounds.readGapMs === undefined || view.begin?.disruptions ? sightings : []
   const ofAllClients = mayLackLimit.filter(({ affects }) => affects !== undefined).toSorted((a, b) => b.ms - a.ms)
   return outages.flatMap(longest => {
     const ofFault = [longest, ...ofAllClients.filter(({ id }) => id === longest.id)]
-    return ofFault.find(outage => outage.ms > 0 && limitOf(outage, view).unbounded) ?? []
+    const found = ofFault.find(outage => outage.ms > 0 && limitOf(outage, view).unbounded)
+    if (!found) return []
+    const { fault, node, ms } = found
+    return { fault, node, ms, ...(found !== longest && longest.limitName === 'writeStallMs' && { onlyReads: true }) }
   })
+}
+
+function ruledOutAmong(passed: Topic[]): Pick<Scope, 'ruledOut'> {
+  const ruledOut = topics.filter(topic => isCritical({ topic }) && passed.includes(topic))
+  return ruledOut.length > 0 ? { ruledOut } : {}
 }
 
 /** The part of a scope that verdicts alone give. */
@@ -222,6 +248,7 @@ export function combinedScope(scopes: Scope[]): Scope {
     passed: sum(({ passed }) => passed),
     failed: sum(({ failed }) => failed),
     undecided: sum(({ undecided }) => undecided),
+    ...ruledOutAmong(scopes.flatMap(({ ruledOut = [] }) => ruledOut)),
     notChecked: scopes.flatMap(({ notChecked }) => notChecked),
     ...(exemptions.length > 0 && { exemptions }),
     ...(expectedFailures.length > 0 && { expectedFailures }),
@@ -318,7 +345,7 @@ function isLeftOut(event: HistoryEvent): event is StepEvent & { unwatched: strin
   return event.type === 'step' && event.unwatched !== undefined
 }
 
-function sayTopics(notChecked: NotChecked[]): string {
+export function sayTopics(notChecked: NotChecked[]): string {
   return sayFirst(topicsOf(notChecked, notCheckedName))
 }
 

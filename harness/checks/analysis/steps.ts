@@ -1,6 +1,6 @@
 // Judges a check by the scenario's own assertions: its verdict is the worst of those that name it.
 import { unknown, type Check, type ScenarioView, type Verdict } from '../../check.ts'
-import { milliseconds } from '../../time/duration.ts'
+import { milliseconds, sayDuration } from '../../time/duration.ts'
 import type { StepEvent } from '../../history/history.ts'
 import { message } from '../../message.ts'
 import { evidenceOf } from './evidence.ts'
@@ -98,7 +98,7 @@ function findingOf(step: StepEvent): Finding {
   if (seenLast === undefined) return finding(`${title}: expected ${expected}; observed ${observed} (${atTime(t)})`, t)
   // The first line repeats the title, and the others are the polls.
   const polls = observed.split('\n').slice(1)
-  const limit = within ? ` within ${within}` : length ? ` for ${length}` : ''
+  const limit = within ? ` within ${sayDuration(within)}` : length ? ` for ${sayDuration(length)}` : ''
   const short = `${title}: expected ${expected}${limit}; last observed: ${seenLast} (${atTime(t)})`
   return { ...finding([short, ...polls].join('\n'), t), short }
 }

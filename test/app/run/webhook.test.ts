@@ -32,7 +32,7 @@ test('a run with a rerun has one start, before its first part, and one end', asy
     {
       ...common,
       event: 'run.ended',
-      text: 'Haywire on memory: PASSED: 2 checks passed',
+      text: 'Haywire on memory: PASSED: 2 checks passed (no data loss)',
       verdict: 'pass',
       exitCode: 0,
       scenarios: [{ id: 'ssm/cut', verdict: 'pass' }],

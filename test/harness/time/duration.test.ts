@@ -1,6 +1,6 @@
 // Durations: read as people write them, said as people say them.
 import { expect, test } from 'vitest'
-import { milliseconds, sayMs } from '../../../harness/time/duration.ts'
+import { milliseconds, sayDuration, sayMs } from '../../../harness/time/duration.ts'
 
 test.each([
   ['250ms', 250],
@@ -27,4 +27,15 @@ test.each([
   [123_456, '123.5 s'],
 ])('%d ms is said as %s', (ms, text) => {
   expect(sayMs(ms)).toBe(text)
+})
+
+test.each([
+  ['157000ms', '2min 37s'],
+  ['180000ms', '3min'],
+  ['67012ms', '67s'],
+  ['1500ms', '1.5s'],
+  ['250ms', '250ms'],
+  ['120s', '120s'],
+])('people read %s as %s', (duration, text) => {
+  expect(sayDuration(duration)).toBe(text)
 })

@@ -157,7 +157,11 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
 })
 
 test.each([
-  ['are named if they have no limit', {}, 'PASSED: 1 check passed; no limit set for the 38 s outage'],
+  [
+    'are named if they have no limit',
+    {},
+    'PASSED: 1 check passed; no limit set for reads, which failed for up to 38 s',
+  ],
   ['are not named if the read gap limits them', { readGapMs: 40_000 }, 'PASSED: 1 check passed'],
 ])('behind a longer write stall with a limit, failed reads %s', (_, ofReads, headline) => {
   const bounds = { ...scenarioBegin.bounds, ...ofReads, writeStallMs: 60_000 }

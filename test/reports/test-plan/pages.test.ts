@@ -132,3 +132,9 @@ test('a resumed run shows the failure of the day before, and links to its eviden
     plan: { cases: [{ result: 'fail' }, { result: 'pass' }] },
   })
 })
+
+test('only a passed plan has a timeline above its cases', async () => {
+  const pages = await Promise.all([pageOf([{ id: '1', steps: ['fault'] }]), pageOf(cases)])
+  const aboveCases = pages.map(page => textsOf(page.split('<h2>Cases</h2>')[0], /<h3>Timeline.*?<\/h3>/g))
+  expect(aboveCases).toEqual([['Timeline of 1'], []])
+})

@@ -1,0 +1,46 @@
+// A pass leads with what it has proven, and says where it left something out.
+import { expect, test } from 'vitest'
+import { sayScope } from '../../../reports/verdict/scope.ts'
+import { untestedLines } from '../../../reports/verdict/untested.ts'
+import { begin, ended, fault, judged, run, verdict } from '../literal.ts'
+
+const loss = { check: 'no-acknowledged-account-lost', title: 'No data loss', topic: 'data loss' }
+const failback = { check: 'no-automatic-failback', title: 'No failback', topic: 'failback' }
+const clean = { passed: 5, failed: 0, undecided: 0, notChecked: [], noLimit: [], caveats: [], tolerances: [] }
+
+test.each([
+  [{}, '5 checks passed (no data loss, no split brain)'],
+  [{ failed: 1 }, '1 check failed, 5 passed'],
+  [{ undecided: 1 }, '1 check inconclusive, 5 passed'],
+  [{ notChecked: [{ ...loss, why: '' }] }, '5 checks passed (no split brain), 1 not checked (data loss)'],
+  [
+    { tolerances: [{ name: 'accepted-data-loss' }] },
+    '5 checks passed (no split brain); data was lost within the limit',
+  ],
+])('the headline claims only what nothing contradicts: %j', (more, headline) => {
+  expect(sayScope({ ...clean, ruledOut: ['data loss', 'split brain'], ...more })).toBe(headline)
+})
+
+test('a check that is exempt during the fault rules nothing out', () => {
+  const ruledOutWith = exemptions => {
+    const faults = [fault(2, 'requested', 'off'), fault(3, 'proven'), fault(5, 'healed'), fault(6, 'proven-healed')]
+    const events = [begin[0], { ...begin[1], exemptions }, ...faults, ended, verdict(loss.check, 'pass', '')]
+    return judged(events, run('pass')).scope.ruledOut
+  }
+  expect([[], [{ check: loss.check, during: 'fault', why: '' }]].map(ruledOutWith)).toEqual([['data loss'], undefined])
+})
+
+test('what was left out is named with its cases, its phase and its reason', () => {
+  const places = [{ id: 'case/1', cases: ['1'] }, { id: 'case/2', cases: ['2', '3'] }, { id: 'any/reboot' }]
+  const exemptions = [
+    { ...failback, scenario: 'case/2', during: 'fault', why: 'roles may change' },
+    { ...loss, scenario: 'case/1', during: 'scenario', why: 'no workload' },
+    { ...loss, scenario: 'any/reboot', during: 'scenario', why: 'no workload' },
+  ]
+  const notChecked = places.map(({ id }) => ({ check: 'login', scenario: id, why: 'no login', notApplicable: true }))
+  expect(untestedLines({ ...clean, exemptions, notChecked }, places)).toEqual([
+    'not tested in case 1 and any/reboot: data loss (no workload)',
+    'not tested in cases 2, 3 during the faults: failback (roles may change)',
+    'not tested: login (no login)',
+  ])
+})
