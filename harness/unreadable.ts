@@ -1,11 +1,26 @@
 // The error for an answer that Haywire does not understand. It is missing evidence, and never a failure of the cluster.
 import { AccessError } from './access.ts'
 
+/** What would make an answer readable. `repairLines` words it. */
+export interface Repair {
+  output?: { of: string; lines: string[] }
+  /** the entry for `readings`, and the keys of `labels` that may be enough instead */
+  entry?: {
+    name: string
+    keys: string[]
+    labels?: string[] | undefined
+    isRequired?: boolean | undefined
+    isReplaced?: boolean
+  }
+  advice?: string
+}
+
 export interface UnreadableOptions extends ErrorOptions {
   /** its key under `readings` and `notChecked` in the target file */
   fact?: string | undefined
-  /** the output, and the lines that would make it readable */
-  repair?: string | undefined
+  repair?: Repair | undefined
+  /** the other facts that the same step could not read */
+  others?: Unreadable[]
   /** it is not checked, as if listed under `notChecked`, so nothing may wait for it or judge it */
   isLeftOut?: boolean | undefined
 }
@@ -14,13 +29,15 @@ export interface UnreadableOptions extends ErrorOptions {
 export class Unreadable extends AccessError {
   override name = 'Unreadable'
   readonly fact: string | undefined
-  readonly repair: string | undefined
+  readonly repair: Repair | undefined
+  readonly others: Unreadable[]
   readonly isLeftOut: boolean
 
-  constructor(message: string, { fact, repair, isLeftOut = false, ...options }: UnreadableOptions = {}) {
+  constructor(message: string, { fact, repair, others = [], isLeftOut = false, ...options }: UnreadableOptions = {}) {
     super('broken', message, options)
     this.fact = fact
     this.repair = repair
+    this.others = others
     this.isLeftOut = isLeftOut
   }
 }
@@ -34,7 +51,7 @@ export function notChecked(why: string): Unreadable {
 export interface Unread {
   fact?: string
   why: string
-  repair?: string
+  repair?: Repair | undefined
 }
 
 export function unreadOf({ fact, message: why, repair }: Unreadable): Unread {

@@ -20,6 +20,8 @@ export interface ReadingFound extends Omit<ReadingResult, 'unreadable'> {
   blind?: true
   /** why Haywire does not understand it or some of its facts, and what the target file needs */
   unreadable?: Unread[]
+  /** the product has answered, but in words that are not checked */
+  isLeftOut?: true
   /** with `keepsOutput`: what was read last, if it differs */
   shown?: string
   /** how long it waited in vain, if it did not fail at once */
@@ -61,7 +63,7 @@ export async function readAll(
     using taker = new NoteTaker()
     const take = (): Promise<ReadingResult> => reading.read({ target, access, browser, round, signal: limit.signal })
     const { unreadable = [], ...seen } = await (keepsOutput ? taker.during(take) : take()).catch(
-      (error: unknown): ReadingResult & Pick<ReadingFound, 'blind' | 'waitedMs'> => {
+      (error: unknown): ReadingResult & Pick<ReadingFound, 'blind' | 'waitedMs' | 'isLeftOut'> => {
         signal.throwIfAborted()
         const why = limit.expired ? `no answer within ${limitMs / 1000} s` : (error as Error).message
         const blind = error instanceof AccessError && ['broken', 'host-changed'].includes(error.kind)
@@ -69,7 +71,7 @@ export async function readAll(
         return {
           told: '',
           differs: why,
-          ...(error instanceof Unreadable && { unreadable: [error] }),
+          ...(error instanceof Unreadable && { unreadable: [error], ...(error.isLeftOut && { isLeftOut: true }) }),
           ...(blind && { blind }),
           ...(waitedMs >= shortestTimeoutMs && { waitedMs }),
         }

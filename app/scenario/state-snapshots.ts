@@ -98,10 +98,11 @@ export class StateSnapshots {
     const attempts = new Map<string, StateSnapshot[]>()
     const unclear = new Map<string, string>()
     const keep = (result: ReadingFound): void => {
-      if (result.blind && !result.unreadable) return
+      const isUnderstood = !result.unreadable && !result.isLeftOut
+      if (result.blind && isUnderstood) return
       const { facts, clock, contradiction, unread, ...read } = this.#snapshot('during', result)
       // An entry that Haywire does not understand has answered all the same.
-      const answer = { ...read, ...(unread !== undefined && !result.unreadable && { unread }) }
+      const answer = { ...read, ...(unread !== undefined && isUnderstood && { unread }) }
       if (result.unreadable && !answersOnly) unclear.set(idOf(result), sayUnreadable(result.unreadable))
       else unclear.delete(idOf(result))
       const same = entriesOf([result], entries)[0]?.sameDuringLoss

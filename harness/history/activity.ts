@@ -1,6 +1,8 @@
 // Records what the runner is doing between steps, and why a wait goes on. Only live views read this; no check does.
 import { messageOf } from '../text/error-text.ts'
 import type { PollResult } from '../time/eventually.ts'
+import { repairLines } from '../repair-text.ts'
+import { Unreadable } from '../unreadable.ts'
 import type { HistoryWriter } from './history.ts'
 import type { ActivityNote } from './schema/progress-samples.ts'
 
@@ -68,11 +70,48 @@ export function withReasons<T>(
   }
   return async signal => {
     const result = await poll(signal).catch((error: unknown) => {
-      if (!signal.aborted) remind(messageOf(error))
+      if (!signal.aborted) remind(error instanceof Unreadable ? error.message : messageOf(error))
       throw error
     })
     if (!result.satisfied) remind(result.observed)
     return result
+  }
+}
+
+/** A wait may last minutes, so its reader learns sooner what to add to the target file. In ms. */
+const repairAfterMs = 20_000
+
+/** Records how to make a fact readable, once for each fact. */
+export class RepairNotes {
+  readonly #history: Writer
+  readonly #noted = new Set<string>()
+
+  constructor(history: Writer) {
+    this.#history = history
+  }
+
+  /** The same poll, which notes a repair once its answers have been unreadable for a while. */
+  during<T>(id: string, poll: Poll<T>): Poll<T> {
+    let since: number | undefined
+    return signal =>
+      poll(signal).then(
+        result => {
+          since = undefined
+          return result
+        },
+        (error: unknown) => {
+          if (error instanceof Unreadable && performance.now() - (since ??= performance.now()) >= repairAfterMs)
+            this.note(id, error)
+          throw error
+        },
+      )
+  }
+
+  note(id: string, error: Unreadable): void {
+    const fresh = [error, ...error.others].filter(one => one.repair && !this.#noted.has(one.fact ?? one.message))
+    for (const { fact, message } of fresh) this.#noted.add(fact ?? message)
+    const lines = [...fresh.map(({ message }) => message), ...repairLines(fresh)]
+    if (lines.length > 0) note(this.#history, { id, repair: lines.join('\n') })
   }
 }
 

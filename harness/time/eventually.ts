@@ -3,6 +3,7 @@
 import { textOf } from '../text/error-text.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError } from '../access.ts'
+import { repairLines } from '../repair-text.ts'
 import { Unreadable } from '../unreadable.ts'
 import { milliseconds, sayDuration, sayMs, type Duration } from './duration.ts'
 import { either, limited } from './deadline.ts'
@@ -43,7 +44,7 @@ export class NotObserved extends Error {
   readonly unseen: boolean
 
   constructor(message: string, observations: PollEntry[], error: unknown) {
-    const repair = error instanceof Unreadable && error.repair !== undefined ? [error.repair] : []
+    const repair = error instanceof Unreadable ? repairLines([error, ...error.others]) : []
     super([message, describe(observations), ...repair].join('\n'), { cause: error })
     this.observations = observations
     this.unseen = error !== undefined

@@ -28,7 +28,7 @@ import { stepLine, stepName } from './plan-lines.ts'
 import { Progress } from './progress.ts'
 import type { Paint, Screen } from './screen.ts'
 import { remindEveryMs, withTime } from './waiting.ts'
-import { activityTitles } from '../../harness/history/activity.ts'
+import { activityProbe, activityTitles } from '../../harness/history/activity.ts'
 import { briefly, Underway } from '../underway.ts'
 
 /** Polling more often would not be noticeable, and would take CPU time from the probes. */
@@ -133,6 +133,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
     case 'power':
       return line(`${paint('yellow', 'power:')} ${oneLine(event.detail)}`)
     case 'sample':
+      if (event.probe === activityProbe) return repairNews(state, event.value, line)
       return [...endpointNews(state, event, presentation), ...primaryNews(state, event, presentation)].flatMap(news =>
         line(oneLine(news), state.t),
       )
@@ -200,6 +201,13 @@ function heldSoFar(state: LiveState, paint: Paint): string[] {
   state.held = undefined
   const others = more > 0 ? paint('dim', `, and ${more} more passed`) : ''
   return [lineAt(t, `${paint('green', '✓')} ${oneLine(first)}${others}`, paint)]
+}
+
+function repairNews(state: LiveState, note: unknown, line: (text: string) => string[]): string[] {
+  const { repair } = (note ?? {}) as { repair?: unknown }
+  if (typeof repair !== 'string') return []
+  const [first = '', ...rest] = plain(state.redact(repair)).split('\n')
+  return [...line(first), ...rest.map(text => ' '.repeat(11) + text)]
 }
 
 /** A case that continues another has no scenario of its own, so its first step prints its heading. */

@@ -25,7 +25,7 @@ export function untestedLines({ notChecked, exemptions = [] }: Scope, places: Pl
   ]
   const groups = Map.groupBy(all.toSorted(byImportance), ({ why, during }) => `${during} ${why}`)
   return Array.from(groups.values(), items => {
-    const [{ why = '', during = 'scenario' } = {}] = items
+    const [{ why, during = 'scenario' } = { why: '' }] = items
     const own = places.filter(({ id }) => items.some(({ scenario }) => scenario === id))
     const where = own.length === 0 || own.length === places.length ? '' : ` in ${sayPlaces(own)}`
     return `not tested${where}${phaseWords[during]}: ${sayWhat(items)} (${why})`

@@ -1,4 +1,5 @@
-// Says what `target check` could not understand: once for each reading or fact, with its output and the lines to add.
+// Says what `target check` could not understand: once for each reading, with its outputs and the lines to add.
+import { repairLines } from '../../../harness/repair-text.ts'
 import { repairForReading } from '../../../harness/systems/shared/facts/repair.ts'
 import type { ReadingFound } from '../../scenario/readings.ts'
 import type { TargetFinding } from '../../targets/inspect.ts'
@@ -14,6 +15,11 @@ export function describeRepairs(findings: TargetFinding[], readings: ReadingFoun
       return { fact: reading, why: `Haywire cannot use ${called}`, repair: repairForReading(reading, node, shown) }
     }),
   ]
-  const byFact = Map.groupBy(all, ({ fact, why }) => fact ?? why)
-  return [...byFact.values()].flatMap(([first]) => (first?.repair ? `\n${first.why}\n${first.repair}` : []))
+  const byReading = Map.groupBy(
+    all.filter(({ repair }) => repair),
+    ({ fact, why }) => fact?.split('.')[0] ?? why,
+  )
+  return Array.from(byReading.values(), own =>
+    ['', ...new Set(own.map(({ why }) => why)), ...repairLines(own)].join('\n'),
+  )
 }

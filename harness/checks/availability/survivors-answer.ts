@@ -59,7 +59,7 @@ export const survivorsAnswer: ReactiveCheck = {
     return conclude({
       broken: rounds.flatMap(round => [...wrongIn(view, round), ...creditedIn(view, round)]),
       missing: [
-        ...invalid,
+        ...new Map(invalid.map(one => [one.why, one])).values(),
         ...readings.flatMap(({ t, error }) => (error === undefined ? [] : finding(error, t))),
         ...(due.length + rounds.length === 0 ? [finding('no node was lost')] : []),
         ...due

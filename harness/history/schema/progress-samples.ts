@@ -7,6 +7,7 @@ const note = z.strictObject({
   id: z.string().describe('An activity of the runner, such as hold or health, or the id of a step.'),
   phase: z.enum(['begin', 'end']).optional(),
   observed: z.string().optional().describe('Why its wait goes on.'),
+  repair: z.string().optional().describe('What its step cannot read, and what the target file needs.'),
 })
 export type ActivityNote = ObjectOf<typeof note>
 

@@ -18,8 +18,10 @@ export function shows<T>(value: T, wanted: Partially<NoInfer<T>>): PollResult<T>
   const expected = readablePart(value, wanted, unread)
   const differences = differencesOf(value, expected, '')
   const leftOut = [...unread].filter(({ isLeftOut }) => isLeftOut)
-  const doubt = [...unread].find(({ isLeftOut }) => !isLeftOut) ?? (expected === undefined ? leftOut[0] : undefined)
-  if (doubt && differences.length === 0) throw doubt
+  const [doubt, ...others] = [...unread].filter(({ isLeftOut }) => !isLeftOut)
+  if (doubt && differences.length === 0)
+    throw new Unreadable(doubt.message, { fact: doubt.fact, repair: doubt.repair, others })
+  if (leftOut[0] && expected === undefined) throw leftOut[0]
   markTexts(differences.length === 0 ? seenOf(value, expected) : differences.map(({ seen }) => seen))
   const observed =
     differences.length === 0

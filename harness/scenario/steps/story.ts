@@ -15,7 +15,7 @@ import { noSourceSteps, type SourceSteps, type StepCluster } from '../source-ste
 import { AccessError } from '../../access.ts'
 import { Unreadable } from '../../unreadable.ts'
 import { mistakeInPoll, requireExpectation } from './expectation-mistakes.ts'
-import { notingWhy } from '../../history/activity.ts'
+import { notingWhy, RepairNotes } from '../../history/activity.ts'
 
 export type Stage = 'steady' | 'fault' | 'observe' | 'heal' | 'settle' | 'judge'
 
@@ -83,6 +83,7 @@ export class Story {
   /** @internal Rejects with the doubt, unless the cluster proves to be healthy. */
   requireKnownState: () => Promise<void> = async () => this.requireNoDoubt()
   readonly #history: HistoryWriter
+  readonly #repairs: RepairNotes
   readonly #evidence: EvidenceFolder
   readonly #scenario: string
   readonly #without: ReadonlySet<string>
@@ -110,6 +111,7 @@ export class Story {
   }) {
     this.#scenario = options.scenario
     this.#history = options.history
+    this.#repairs = new RepairNotes(options.history)
     this.#evidence = new EvidenceFolder(options.evidenceDir, options.scenario)
     this.#without = new Set(options.without)
     this.#checks = options.checks ?? []
@@ -246,7 +248,8 @@ export class Story {
     }
     const started = performance.now()
     try {
-      const found = await this.#wait(title, { ...expectation, look: notingWhy(this.#history, step, observe) })
+      const look = notingWhy(this.#history, step, this.#repairs.during(step, observe))
+      const found = await this.#wait(title, { ...expectation, look })
       await end('pass', observedAfter(nested(found.observed), found.tookMs))
       for (const { message: why } of leftOut) this.#recordUnchecked({ step: this.#next(), title, check }, why)
       return found.value
@@ -255,6 +258,7 @@ export class Story {
       const unread = wait?.blind instanceof Unreadable ? wait.blind : undefined
       if (unread?.isLeftOut) this.#recordUnchecked({ step, title, check }, unread.message)
       else await end(wait && !wait.blind ? 'fail' : 'unknown', textOf(error), wait)
+      if (unread) this.#repairs.note(step, unread)
       if (wait && !wait.blind)
         throw new ExpectationFailed(`${title}: expected ${expected}; ${wait.message}`, { cause: error })
       if (!unread || action) throw error

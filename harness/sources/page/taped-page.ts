@@ -1,6 +1,6 @@
 // How the page of a source goes on the tape of a saved check: as the text, tables and fields that were read from it.
 import { saySource } from '../../source.ts'
-import type { Kept, Question } from '../../tape.ts'
+import { currentTape, taped, untaped, type Kept, type Question } from '../../tape.ts'
 import type { Output } from '../output.ts'
 import { filledIn, type Place } from '../placeholders.ts'
 import type { Visit } from './page-visit.ts'
@@ -27,4 +27,19 @@ export function keptPage({ picture: _, masked, styled, ...output }: Output): Kep
       .flatMap(({ isSecret, text, titles = [] }) => (isSecret ? [text, ...titles] : []))
       .filter(({ length }) => length >= leastCharacters),
   }
+}
+
+/** Reads a built-in page as a source's selectors need it. A recording always does, since a replay may add selectors. */
+export async function layoutOnTape(
+  page: string,
+  isNeeded: boolean,
+  read: () => Promise<Output>,
+): Promise<Output | undefined> {
+  if (!isNeeded && currentTape()?.isReplay !== false) return undefined
+  const question = { at: 'the browser', ask: `the layout of ${page}` }
+  return await taped(
+    () => question,
+    () => untaped(read),
+    keptPage,
+  )
 }

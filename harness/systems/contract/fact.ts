@@ -8,6 +8,8 @@ export interface Fact<Value = unknown, Raw = string> {
   called: string
   /** what each value must be, if only some are possible. `means` translates the product's words into these */
   values?: readonly string[]
+  /** the keys of `labels` that the built-in rule takes those values from */
+  labels?: string[]
   /** it may have any number of values; by default it has exactly one */
   isList?: true
   /** no scenario can run without it, so `notChecked` is no repair */
@@ -21,4 +23,4 @@ export interface Fact<Value = unknown, Raw = string> {
 }
 
 /** What the target file and the manual need to know of a fact. */
-export type FactName = Pick<Fact, 'name' | 'called' | 'values' | 'isList' | 'isRequired' | 'example'>
+export type FactName = Pick<Fact, 'name' | 'called' | 'values' | 'labels' | 'isList' | 'isRequired' | 'example'>

@@ -141,3 +141,12 @@ test('during a fault, an unreadable entry is read once, and is missing evidence'
     'the alarms are unreadable',
   ])
 })
+
+test('during a fault, an entry whose wording is not checked has answered', async () => {
+  const leftOut = { told: '', facts: undefined, differs: 'other words', blind: true, isLeftOut: true }
+  const { faces: snapshots, asked, samples } = watched({ facts: { Alarms: '' } }, leftOut)
+  await snapshots.before(untilEnd())
+  await snapshots.during({ faulted: ['a'] }, untilEnd())
+  expect(asked).toEqual(['ab', 'b'])
+  expect(samples().map(({ value, error }) => error ?? value.unread)).toEqual(Array(3).fill(undefined))
+})

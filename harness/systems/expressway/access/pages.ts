@@ -24,6 +24,7 @@ import {
 import { pageWithinMs, type Opened, PeerSession } from './session.ts'
 import { wordsOf } from '../../../access/browser/secrets-on-page.ts'
 import { hasSelector } from '../../../values/exact-read.ts'
+import { layoutOnTape } from '../../../sources/page/taped-page.ts'
 import { shownOutputOf } from '../../../sources/page/whole-page.ts'
 import { attemptToRead, partlyReadable, Unreadable } from '../../../unreadable.ts'
 import type { Fact } from '../../contract/fact.ts'
@@ -122,9 +123,14 @@ export class PeerPages {
       ask: async () => {
         const seen = (origin.seen = await this.#session.visit(menus, find, signal, other => other))
         // Only a selector needs the layout, which takes a second look.
-        const reader = facts.some(({ name }) => hasSelector(readings[name] ?? {})) && this.#session.opened?.reader
-        if (!reader) return { raw: seen, output: { text: wordsOf(seen) } }
-        return { raw: seen, output: shownOutputOf(await reader.untilDisplayed('the page', () => true, signal)) }
+        const isNeeded = facts.some(({ name }) => hasSelector(readings[name] ?? {}))
+        const reader = this.#session.opened?.reader
+        const output =
+          reader &&
+          (await layoutOnTape(`${menus.join(' > ')} on ${this.#node}`, isNeeded, async () =>
+            shownOutputOf(await reader.untilDisplayed('the page', () => true, signal)),
+          ))
+        return { raw: seen, output: output ?? { text: wordsOf(seen) } }
       },
     }
     return origin

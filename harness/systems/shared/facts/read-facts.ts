@@ -2,6 +2,7 @@
 // product's documents word it.
 import type { Access } from '../../../access.ts'
 import { nodeOf } from '../../../own-commands.ts'
+import { outputOf } from '../../../repair-text.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import type { Output } from '../../../source-result.ts'
 import { readSource } from '../../../source.ts'
@@ -11,7 +12,7 @@ import { conditionKeys, type Source } from '../../../target/keys/source.ts'
 import { attemptToRead, partlyReadable, Unreadable } from '../../../unreadable.ts'
 import type { Fact } from '../../contract/fact.ts'
 import { saysHowToRead, valuesBy } from './own-values.ts'
-import { repairFor } from './repair.ts'
+import { entryFor, onNode } from './repair.ts'
 
 /** Where a reading comes from, unless the target file has another source. */
 export interface Origin<Raw> {
@@ -76,9 +77,12 @@ async function readFact<Raw>(
     return fact.builtIn(raw)
   })
   if (!(value instanceof Unreadable)) return () => value
-  const subject = node === undefined ? called : `${called} on ${node}`
-  const repair = repairFor(fact, judged({}).shown, { isReplaced: saysHowToRead(own) })
-  return throwing(new Unreadable(`Haywire cannot read ${subject}: ${value.message}`, { fact: name, repair }))
+  const repair = {
+    output: outputOf(onNode(hasOwnOutput(own) ? name : reading, node), judged({}).shown),
+    entry: entryFor(fact, { isReplaced: saysHowToRead(own) }),
+  }
+  const why = `Haywire cannot read ${onNode(called, node)}: ${value.message}`
+  return throwing(new Unreadable(why, { fact: name, repair }))
 }
 
 function throwing(error: Unreadable): () => never {

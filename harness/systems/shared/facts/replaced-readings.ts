@@ -9,7 +9,8 @@ import { shortened } from '../../../values/selection.ts'
 import type { FactName } from '../../contract/fact.ts'
 import type { Reading } from '../../contract/reading.ts'
 import { emptyList, saysHowToRead } from './own-values.ts'
-import { excerptOf } from './repair.ts'
+import { onNode } from './repair.ts'
+import { outputOf } from '../../../repair-text.ts'
 
 /** The source that stands in for a whole reading. One with facts takes its source when it reads them. */
 export function replacementOf(name: string, target: Target, facts: readonly FactName[] = []): OwnReading | undefined {
@@ -29,7 +30,8 @@ export function replaced(reading: Reading, source: OwnReading): Reading {
     async read({ access, signal }) {
       const options = { access, signal, node, called: `readings.${name}`, isValue: true }
       const { answer, problem, value, shown } = await readSource(source, options)
-      if (answer === null) throw new Unreadable(`its source ${problem}`, { repair: excerptOf(shown).join('\n') })
+      if (answer === null)
+        throw new Unreadable(`its source ${problem}`, { repair: { output: outputOf(onNode(name, node), shown) } })
       if (!answer) throw new Error(`its source ${problem}`)
       if (value === '') throw new Unreadable('its source showed nothing')
       return { told: shortened(value), facts: { value } }

@@ -17,6 +17,7 @@ import type { Access } from '../../../access.ts'
 import { displayOf } from '../../../access/browser/display/display.ts'
 import { wordsOf } from '../../../access/browser/secrets-on-page.ts'
 import { shownOutputOf } from '../../../sources/page/whole-page.ts'
+import { layoutOnTape } from '../../../sources/page/taped-page.ts'
 import { Unreadable } from '../../../unreadable.ts'
 import type { Origin } from '../../shared/facts/read-facts.ts'
 import { haPageFrom } from '../facts/ha-page.ts'
@@ -133,8 +134,11 @@ export class SsmGui {
   async #haWindow(seen: Seen, signal: AbortSignal): Promise<HaWindow> {
     const raw = { seen, wording: this.#words, servers: this.#target.nodes.map(({ name }) => name) }
     const hasSelectors = Object.keys(this.#target.readings ?? {}).some(name => name.startsWith('ha-page.'))
-    if (!hasSelectors && readHaPage(seen, this.#words)) return { raw, output: { text: wordsOf(seen) } }
-    return { raw, output: shownOutputOf(await displayOf(await this.#tab.page(), signal)) }
+    const isNeeded = hasSelectors || !readHaPage(seen, this.#words)
+    const output = await layoutOnTape('High Availability Status', isNeeded, async () =>
+      shownOutputOf(await displayOf(await this.#tab.page(), signal)),
+    )
+    return { raw, output: output ?? { text: wordsOf(seen) } }
   }
 
   /** Logs in with a fresh session and reads the admin workspace. Rejects with NoPage if no login is required. */

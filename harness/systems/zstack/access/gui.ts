@@ -10,7 +10,8 @@ import { hasOwnOutput } from '../../../target/keys/readings.ts'
 import { NotObserved } from '../../../time/eventually.ts'
 import { Unreadable } from '../../../unreadable.ts'
 import { readFacts } from '../../shared/facts/read-facts.ts'
-import { excerptOf } from '../../shared/facts/repair.ts'
+import { layoutOnTape } from '../../../sources/page/taped-page.ts'
+import { outputOf } from '../../../repair-text.ts'
 import { hostFacts, hostRows, hostsOf, hostsPageRead } from '../facts/hosts-page.ts'
 import { NoPage, Tab } from '../../../access/browser/tab.ts'
 import { nodeAt } from './console.ts'
@@ -188,8 +189,10 @@ export class ZstackGui {
         throw hasHeadings && error instanceof NotObserved ? new NoPage('the table of hosts stays empty') : error
       })
     // Only a selector needs the layout, which takes a second look.
-    if (!hasEntry) return { raw, output: { text: wordsOf(raw) } }
-    return { raw, output: shownOutputOf(await reader.untilDisplayed('the hosts', () => true, signal)) }
+    const output = await layoutOnTape('the hosts', hasEntry, async () =>
+      shownOutputOf(await reader.untilDisplayed('the hosts', () => true, signal)),
+    )
+    return { raw, output: output ?? { text: wordsOf(raw) } }
   }
 }
 
@@ -197,8 +200,9 @@ export class ZstackGui {
 function notUnderstood(called: string, error: NotObserved, seen: Seen): Unreadable | undefined {
   const text = wordsOf(seen)
   if (text.trim() === '' || seen.phrases.some(({ role }) => role === 'alert')) return undefined
-  const repair = [...excerptOf(text), 'If the page has other words, set them in `labels` in the target file.'].join(
-    '\n',
-  )
+  const repair = {
+    output: outputOf(called, text),
+    advice: 'If the page has other words, set them in `labels` in the target file.',
+  }
   return new Unreadable(`Haywire does not understand ${called}: ${error.message.split('\n')[0]}`, { repair })
 }

@@ -169,7 +169,10 @@ describe('the health check', () => {
   test('another layout is unreadable, with the output and the lines to add', async () => {
     await expect(healthOf(inOtherLayout('up'))).rejects.toMatchObject({
       fact: 'peers-by-console.addresses',
-      repair: expect.stringMatching(/\| 10.15.13.22 is up[^]*readings:\n +peers-by-console.addresses:/),
+      repair: {
+        output: { lines: expect.arrayContaining([expect.stringContaining('10.15.13.22 is up')]) },
+        entry: { name: 'peers-by-console.addresses' },
+      },
     })
   })
 

@@ -63,7 +63,7 @@ describe.skipIf(noBrowser)('the web UI', { timeout: 120_000 }, () => {
     const answers = { '/alarms': '<h1>Alarms</h1><p>All is well</p>' }
     await expect((await pagesWith(answers)).alarms(untilEnd())).rejects.toMatchObject({
       fact: 'alarms-by-page.ids',
-      repair: expect.stringContaining('| All is well'),
+      repair: { output: { lines: expect.arrayContaining(['All is well']) } },
     })
     const repaired = await pagesWith(answers, { 'alarms-by-page.ids': { means: { none: 'All is well' } } })
     expect(await repaired.alarms(untilEnd())).toEqual([])

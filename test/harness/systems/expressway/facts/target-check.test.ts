@@ -1,6 +1,7 @@
 // The lines that `target check` prints take a console in other words from a refusal to a healthy cluster.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { repairLines } from '../../../../../harness/repair-text.ts'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { readTargetFile } from '../../../../../app/targets/target-file.ts'
 import { inspectTarget } from '../../../../../app/targets/inspect.ts'
@@ -35,7 +36,7 @@ async function findingsWith(keys: object): Promise<Record<string, string>> {
   return Object.fromEntries(
     findings.map(({ what, works, told, unreadable }) => [
       what,
-      `${works ? 'works' : 'fails'}: ${unreadable?.repair ?? told}`,
+      `${works ? 'works' : 'fails'}: ${unreadable?.repair ? repairLines([unreadable]).join('\n') : told}`,
     ]),
   )
 }

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Fact } from '../../../../../harness/systems/contract/fact.ts'
 import { readFacts, textOrigin } from '../../../../../harness/systems/shared/facts/read-facts.ts'
-import { repairFor } from '../../../../../harness/systems/shared/facts/repair.ts'
+import { repairLines } from '../../../../../harness/repair-text.ts'
+import { entryFor } from '../../../../../harness/systems/shared/facts/repair.ts'
 import { ownReading } from '../../../../../harness/target/keys/readings.ts'
 import type { Target } from '../../../../../harness/target/target.ts'
 import { attemptToRead, ifChecked, Unreadable, unreadableIn } from '../../../../../harness/unreadable.ts'
@@ -55,11 +56,11 @@ test('one unreadable fact leaves the other readable, and says which lines to add
   expect(facts.alarms).toEqual(['1', '2'])
   expect(sent).toEqual(['built-in'])
   expect(() => ({ ...facts })).toThrow('Haywire cannot read the role on a: no line begins with Role')
-  expect(unreadableIn(facts).map(({ fact, repair }) => [fact, repair?.split('\n')])).toEqual([
+  expect(unreadableIn(facts).map(one => [one.fact, repairLines([one])])).toEqual([
     [
       'status.role',
       [
-        'The output was:',
+        'The output of status on a was:',
         '  | Function: primary',
         '  | password: …',
         '  | Alarms: 1 2',
@@ -67,16 +68,41 @@ test('one unreadable fact leaves the other readable, and says which lines to add
         '  readings:',
         '    status.role:',
         '      means: { master: TEXT, slave: TEXT }  # a text that the output shows only in that state',
-        'If the product does not show it, list status.role under `notChecked`. See docs/guides/other-versions.md.',
+        'If the product does not show status.role, list it under `notChecked`. See docs/guides/other-versions.md.',
       ],
     ],
   ])
 })
 
 test('a fact that every scenario needs is not offered for notChecked', () => {
-  const repair = repairFor({ ...role, isRequired: true }, 'Function: primary', { isReplaced: false })
-  expect(repair).toContain('Every scenario needs it.')
-  expect(repair).not.toContain('notChecked')
+  const entry = entryFor({ ...role, isRequired: true }, { isReplaced: false })
+  expect(repairLines([{ repair: { entry } }]).at(-1)).toBe(
+    'Every scenario needs status.role. See docs/guides/other-versions.md.',
+  )
+})
+
+test("several repairs show each node's output once, and share one block to copy", () => {
+  const unread = (node, name, labels) => ({
+    repair: {
+      output: { of: `status on ${node}`, lines: [`I am ${node}`] },
+      entry: { name, keys: ['field: X'], labels },
+    },
+  })
+  const all = [unread('a', 'status.role', ['up']), unread('a', 'status.peer'), unread('b', 'status.role', ['up'])]
+  expect(repairLines(all).slice(0, -1)).toEqual([
+    'The output of status on a was:',
+    '  | I am a',
+    'The output of status on b was:',
+    '  | I am b',
+    'If only the words differ, add those that do to the target file:',
+    '  labels: { up: WORD }',
+    'Otherwise, add this to the target file:',
+    '  readings:',
+    '    status.role:',
+    '      field: X',
+    '    status.peer:',
+    '      field: X',
+  ])
 })
 
 const means = { master: 'primary', slave: ['replica', 'standby'] }
