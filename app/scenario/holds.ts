@@ -8,6 +8,7 @@ import { NotProven, type Lease } from '../../harness/leases/lease.ts'
 import { message } from '../../harness/message.ts'
 import { defaultTimeoutMs } from '../../harness/scenario/scenario.ts'
 import type { Story } from '../../harness/scenario/steps/story.ts'
+import { judgeScenario } from '../../harness/systems/checks.ts'
 import { usualNoticeMs } from '../../harness/systems/generic/limits.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
@@ -122,7 +123,10 @@ export class Holds {
     const waitMs = timing.waitAfterHoldMs(lease.fault)
     const isTooLong = waitMs >= defaultTimeoutMs || waitMs > Math.max(0, timeLeftMs(view))
     const outages = isTooLong ? unresolvedOutages(view) : this.#decisiveOutages(view)
-    const overdue = outages.find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
+    // After a stated limit, the next step usually fails at once and says more. But it may wait for another limit.
+    const overdue = outages.find(
+      ({ check, limit, isOverdue }) => isOverdue && (!isStated(view, limit) || (isTooLong && hasFailed(view, check))),
+    )
     if (overdue && !decisive.destroys && !decisive.expected?.length) throw Foregone.by(overdue.check)
     await this.#confirmFailover(signal)
     await this.#watch(lengthMs, isEnough, signal)
@@ -227,6 +231,10 @@ function leavesTimeToCluster(view: ScenarioView, intent: Intent, { system }: Tar
   // A built-in product has many assertions that wait for its service.
   if (hasAsserted && system !== 'described') return true
   return !isUnsettled(view) && (hasAsserted ? hasIntactPrimary(view) : intent !== 'brief' && hasFailedOver(view))
+}
+
+function hasFailed(view: ScenarioView, check: string): boolean {
+  return judgeScenario(view, [check]).some(({ verdict }) => verdict === 'fail')
 }
 
 function ageMs(view: ScenarioView, lease: Lease): number {

@@ -51,6 +51,14 @@ test.for<[string, string, Partial<Case>]>([
   expect(results[0]?.checks).toContainEqual(expect.objectContaining({ name: check, outcome: 'fail' }))
 })
 
+test('a missed limit for writes ends a scenario whose next step would wait ten minutes', async () => {
+  const { watched, results } = await run([killed], { limits: { writeStall: 30_000 }, defect: neverFailsOver })
+  expect(watched).toEqual([30])
+  expect(results[0]?.checks).toContainEqual(
+    expect.objectContaining({ name: 'write-stall-within-limit', outcome: 'fail' }),
+  )
+})
+
 test.for<[string, Case['defect'], string]>([
   ['plans/timed/brief-isolation', undefined, 'pass'],
   ['plans/timed/brief-isolation', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'fail'],
