@@ -47,6 +47,11 @@ export function notChecked(why: string): Unreadable {
   return new Unreadable(why, { isLeftOut: true })
 }
 
+/** The first one, which now brings the repairs of the others along. */
+export function together({ message, fact, repair, isLeftOut, others }: Unreadable, more: Unreadable[]): Unreadable {
+  return new Unreadable(message, { fact, repair, isLeftOut, others: [...others, ...more] })
+}
+
 /** An `Unreadable` as results have it. */
 export interface Unread {
   fact?: string
@@ -101,7 +106,9 @@ export function partlyReadable<T extends object>(fields: { [Key in keyof T]: () 
 export function unreadableIn(value: unknown): Unreadable[] {
   if (typeof value !== 'object' || value === null) return []
   const fields = Object.keys(value).map(key => attemptToRead(() => (value as Record<string, unknown>)[key]))
-  return [...new Set(fields.flatMap(field => (field instanceof Unreadable ? field : unreadableIn(field))))]
+  return [
+    ...new Set(fields.flatMap(field => (field instanceof Unreadable ? [field, ...field.others] : unreadableIn(field)))),
+  ]
 }
 
 /** Throws if a field of this value, at any depth, is unreadable. One that is not checked is accepted. */

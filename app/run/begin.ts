@@ -78,6 +78,7 @@ export function beginRun(
       ...(target.simulator && { simulator: true }),
       ...(target.ignoreFirewallRules && { ignoreFirewallRules: target.ignoreFirewallRules }),
       ...(target.notApplicable && { notApplicable: target.notApplicable }),
+      ...(target.readings && { ownReadings: Object.keys(target.readings) }),
       ...(target.untested && { untested: target.untested }),
       ...systemOf(target).noted(target),
       client: client !== undefined,

@@ -23,6 +23,7 @@ export function caveatsOf(view: ScenarioView): string[] {
     ...durability(view),
     ...startedByHaywire(view),
     ...ignoredRules(view),
+    ...ownReadings(view),
     ...(view.begin?.lessEvidence ?? []).map(lacking => `less evidence: ${lacking}`),
   ]
 }
@@ -52,4 +53,12 @@ function startedByHaywire({ events }: ScenarioView): string[] {
 function ignoredRules({ run }: ScenarioView): string[] {
   const pattern = run?.target?.ignoreFirewallRules
   return pattern ? [`changes to firewall rules that match \`${pattern}\` were ignored (\`ignoreFirewallRules\`)`] : []
+}
+
+/** A wrong entry can hide a defect, so those who sign must know of it. */
+function ownReadings({ run }: ScenarioView): string[] {
+  const names = run?.target?.ownReadings
+  return Array.isArray(names) && names.length > 0
+    ? [`the target file's own rules replaced Haywire's for reading ${names.join(', ')}`]
+    : []
 }

@@ -111,7 +111,7 @@ export function checkList({ tested, runs, words: { t, translate } }: AcceptanceR
   const cells = [...Map.groupBy(all.toSorted(byImportance), ({ title }) => title)].map(([title, checks]): Cell => {
     const tone = worst(checks.map(({ verdict }) => verdict))
     if (tone === 'pass' && checks.some(({ name }) => withoutLimit.includes(name)))
-      return [{ tone: 'none', text: `${translate(title)} (${t('not-checked')})` }]
+      return [{ tone: 'none', text: `${translate(title)} (${t('no-limit-stated')})` }]
     if (tone === 'pass' && checks[0]?.topic === 'failover' && countingIn(tested).every(keptItsPrimary))
       return [{ tone: 'none', text: `${translate(title)} (${t('no-takeover')})` }]
     return [{ tone, text: `${translate(title)}${tone === 'pass' ? '' : ` (${translate(checkWords[tone])})`}` }]

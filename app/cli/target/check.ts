@@ -106,8 +106,9 @@ async function testTarget(target: Target, file: string, options: Options, print:
   const read = healthy || isOnlyWording ? await readInPeace(target, print) : nothingRead
   // What a broken cluster shows must not end up in the file.
   const { readings, accepted } = healthy ? read : { ...read, accepted: nothingRead.accepted }
-  for (const line of [...describeVersions(target, readings), ...describeRepairs(findings, readings, accepted)])
-    print(line)
+  const open = readings.filter(({ reading }) => target.unwatched?.[reading] === undefined)
+  for (const line of [...describeVersions(target, readings), ...describeRepairs(findings, open, accepted)]) print(line)
+  if (accept && !healthy) print(`\n--accept adds nothing to ${file} until the check finds the cluster healthy`)
   const proposals = describeAccepted(accepted)
   if (proposals.length > 0) {
     if (accept) writeAccepted(file, accepted)

@@ -1,6 +1,6 @@
 // Compares an observed value with the expected part of it, and describes the difference in one line.
 import type { PollResult } from '../../time/eventually.ts'
-import { attemptToRead, Unreadable } from '../../unreadable.ts'
+import { attemptToRead, together, Unreadable } from '../../unreadable.ts'
 import { markJudged } from './notes.ts'
 
 /** The expected part of a value: any field may be left out, and a regular expression may stand for a string. */
@@ -19,8 +19,7 @@ export function shows<T>(value: T, wanted: Partially<NoInfer<T>>): PollResult<T>
   const differences = differencesOf(value, expected, '')
   const leftOut = [...unread].filter(({ isLeftOut }) => isLeftOut)
   const [doubt, ...others] = [...unread].filter(({ isLeftOut }) => !isLeftOut)
-  if (doubt && differences.length === 0)
-    throw new Unreadable(doubt.message, { fact: doubt.fact, repair: doubt.repair, others })
+  if (doubt && differences.length === 0) throw together(doubt, others)
   if (leftOut[0] && expected === undefined) throw leftOut[0]
   markTexts(differences.length === 0 ? seenOf(value, expected) : differences.map(({ seen }) => seen))
   const observed =

@@ -268,3 +268,11 @@ test('a pass has at most 8 lines, and a failure at most 15 that begin with the c
   expect(failure).toHaveLength(15)
   expect(failure[3]).toBe('  ✗ No split brain (no-split-brain)')
 })
+
+test("a pass names the facts that the target file's own rules read", () => {
+  const own = { ...runEvent, target: { ...runEvent.target, ownReadings: ['ha-status.role'] } }
+  const events = [own, scenarioBegin, ended, verdict('views-agree', 'pass', 'they agree')]
+  expect(printed(events, { verdict: 'pass' }, { ...glossary, caveats: caveatsOf })).toContain(
+    "note: the target file's own rules replaced Haywire's for reading ha-status.role",
+  )
+})

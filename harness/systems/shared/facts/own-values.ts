@@ -33,7 +33,7 @@ export function valuesBy({ means = {}, ...source }: OwnReading, fact: FactName, 
   return listOf(values, fact)
 }
 
-function selects(source: Source): boolean {
+export function selects(source: Source): boolean {
   return hasSelector(source) || source.extract !== undefined
 }
 

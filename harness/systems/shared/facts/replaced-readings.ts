@@ -8,7 +8,7 @@ import { hasComparison } from '../../../values/exact-read.ts'
 import { shortened } from '../../../values/selection.ts'
 import type { FactName } from '../../contract/fact.ts'
 import type { Reading } from '../../contract/reading.ts'
-import { emptyList, saysHowToRead } from './own-values.ts'
+import { emptyList, saysHowToRead, selects } from './own-values.ts'
 import { onNode } from './repair.ts'
 import { outputOf } from '../../../repair-text.ts'
 
@@ -56,6 +56,9 @@ function mistakeInFact(own: OwnReading, { values, isList }: FactName): string | 
   if (hasComparison(own) || (own.expect ?? own.absent))
     return 'gives a value that Haywire judges itself: use a selector and `means`, without conditions'
   if (!saysHowToRead(own) && !hasOwnOutput(own)) return 'needs a selector such as `field`, or `means`, or a source'
+  // A text somewhere in the output, such as a heading, would hide an item in any other state.
+  if (isList && !selects(own) && Object.keys(own.means ?? {}).some(value => value !== emptyList))
+    return 'is a list, so `means` needs a selector that finds each item, such as `cell` or `extract`'
   const allowed = values && [...values, ...(isList ? [emptyList] : [])]
   const unknown = Object.keys(own.means ?? {}).find(value => allowed && !allowed.includes(value))
   return unknown && `has no value "${unknown}"; the keys of \`means\` are: ${allowed?.join(', ')}`

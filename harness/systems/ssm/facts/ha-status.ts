@@ -1,5 +1,5 @@
 // The facts in `ha_status`, and the status that they make up.
-import { attemptToRead, ifReadable, partlyReadable, Unreadable } from '../../../unreadable.ts'
+import { attemptToRead, ifReadable, partlyReadable, together, Unreadable } from '../../../unreadable.ts'
 import type { Fact } from '../../contract/fact.ts'
 import { readFacts, type Origin } from '../../shared/facts/read-facts.ts'
 import { quoted } from '../../transcripts/transcript.ts'
@@ -179,8 +179,8 @@ export async function readHaStatus(
     peer() {
       if (isDown) return null
       // Without its name or address, nothing shows that there is a peer.
-      const name = attemptToRead(() => facts.peer)
-      if (name instanceof Unreadable && ifReadable(() => facts.peerAddress) === undefined) throw name
+      const [name, address] = [attemptToRead(() => facts.peer), attemptToRead(() => facts.peerAddress)]
+      if (name instanceof Unreadable && address instanceof Unreadable) throw together(name, [address])
       return partlyReadable({ name: () => among(facts.peer, servers) ?? facts.peer, address: () => facts.peerAddress })
     },
     toStandby() {

@@ -31,6 +31,16 @@ test.for([
   expect(mistakesInReadings(target, table, facts)).toEqual(mistake ? [[['readings', name], mistake]] : [])
 })
 
+test.for([
+  [{ means: { none: 'no standby' } }, 0],
+  [{ cell: { column: 'State' }, means: { streaming: 'in sync' } }, 0],
+  [{ means: { streaming: 'Replication to slave', none: 'no standby' } }, 1],
+] as const)('the items of a list need a selector: %j', ([own, mistakes]) => {
+  const target = { readings: { 'status.states': ownReading.parse(own) } } as never
+  const states = { name: 'status.states', called: 'the states', values: ['streaming', 'catchup'], isList: true }
+  expect(mistakesInReadings(target, table, [states])).toHaveLength(mistakes)
+})
+
 test('a word has one meaning', () => {
   expect(ownReading.safeParse({ means: { master: 'up', slave: ['up'] } }).error?.issues).toMatchObject([
     { path: ['means'], message: 'gives "up" two meanings' },

@@ -42,15 +42,19 @@ test("a stopped server with Pacemaker 2.1.5's further error", async () => {
   expect(parseHaStatus(text).cluster).toBe('stopped')
 })
 
-const replication = ['role', 'peer', 'standby-state', 'replay-location']
+const replication = ['role', 'peer', 'peer-address', 'standby-state', 'replay-location']
 
 test.for<[string, string, string[]]>([
   [
     'a second role',
     `${active}Database is currently the replication slave - Replicating from a (10.0.0.1)`,
-    ['role', 'peer'],
+    ['role', 'peer', 'peer-address'],
   ],
-  ['a role with a remark', active.replace('(10.10.10.10)', '(10.10.10.10), but fenced'), ['role', 'peer']],
+  [
+    'a role with a remark',
+    active.replace('(10.10.10.10)', '(10.10.10.10), but fenced'),
+    ['role', 'peer', 'peer-address'],
+  ],
   ['a role against its direction', active.replace('Replicating to', 'Replicating from'), ['role']],
   ['an unknown role', active.replace('replication master', 'replication leader'), ['role']],
   ['an error of psql', `${active}psql: server closed the connection unexpectedly`, replication],
