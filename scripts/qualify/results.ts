@@ -7,8 +7,6 @@ import type { Stage } from './stages.ts'
 
 interface Kept extends ItemResult {
   ms: number
-  /** those of its parts */
-  commits: string[]
   /** the commit of its first failure */
   failedAt?: string | undefined
 }
@@ -17,7 +15,6 @@ export interface StageResult {
   counts: Counts
   expected: number
   ms: number
-  commits: string[]
   /** the items that failed, each with its scenarios that did not pass */
   failed: string[]
   /** the items that have not run to their end */
@@ -63,9 +60,8 @@ async function runItem(item: Item, folder: string, session: Session): Promise<vo
   // An interrupt makes a run fail, unless it came too late to stop it.
   if (!result || (session.interrupted.aborted && !result.unfinished && result.counts.failed > 0)) return
   const ms = Math.round((earlier?.ms ?? 0) + performance.now() - began)
-  const commits = [...new Set([...(earlier?.commits ?? []), session.commit])]
   const failedAt = earlier?.failedAt ?? (result.counts.failed > 0 ? session.commit : undefined)
-  keep(folder, { ...result, ms, commits, failedAt })
+  keep(folder, { ...result, ms, failedAt })
 }
 
 /** The new results replace the failures. The suite keeps its duration. */
@@ -79,7 +75,6 @@ async function repeatFailed(failed: Item, folder: string, earlier: Kept, session
     counts: sum({ ...earlier.counts, failed: 0 }, again.counts),
     expected: (earlier.expected ?? 0) + (again.expected ?? 0),
     ms: earlier.ms,
-    commits: [...new Set([...earlier.commits, session.commit])],
   })
 }
 
@@ -90,7 +85,6 @@ export function resultOf({ name, items }: Stage, out: string): StageResult {
     counts: sum(...results.map(({ counts }) => counts)),
     expected: results.reduce((total, { expected = 0 }) => total + expected, 0),
     ms: results.reduce((total, { ms }) => total + ms, 0),
-    commits: [...new Set(results.flatMap(({ commits }) => commits))],
     failed: all.flatMap(({ item, kept }) => (kept?.counts.failed ? [item, ...(kept.wrong ?? [])].join(' ') : [])),
     left: all.filter(({ kept }) => !kept || kept.unfinished).map(({ item }) => item),
   }

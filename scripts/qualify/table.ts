@@ -3,10 +3,10 @@ import type { StageResult } from './results.ts'
 import type { Stage } from './stages.ts'
 
 const head = [
-  '| Stage | What runs | Passed | Failed | Skipped | Duration | Commit |',
-  '| --- | --- | ---: | ---: | ---: | ---: | --- |',
+  '| Stage | What runs | Passed | Failed | Skipped | Duration |',
+  '| --- | --- | ---: | ---: | ---: | ---: |',
 ]
-const notRun = ['', '', '', '', 'not run']
+const notRun = ['', '', '', 'not run']
 
 /** A stage without a complete result keeps the figures that the page has, which another machine may have measured. */
 export function withResults(page: string, stages: Stage[], resultOf: (stage: Stage) => StageResult): string {
@@ -25,12 +25,11 @@ export function withResults(page: string, stages: Stage[], resultOf: (stage: Sta
   return lines.toSpliced(start, end - start, ...head, ...rows).join('\n')
 }
 
-function figuresOf({ counts: { passed, failed, skipped }, expected, ms, commits }: StageResult): string[] {
+function figuresOf({ counts: { passed, failed, skipped }, expected, ms }: StageResult): string[] {
   return [
     String(passed - expected),
     [failed, ...(expected > 0 ? [`and ${expected} as expected`] : [])].join(', '),
     String(skipped),
     `${Math.max(1, Math.round(ms / 60_000))} min`,
-    commits.join(', '),
   ]
 }

@@ -44,7 +44,7 @@ test('a failure stands on the same commit, and runs anew on another', async () =
   expect(await go()).toEqual([])
   expect(result()).toMatchObject({ counts: { passed: 1, failed: 1 }, failed: ['bad'], left: [] })
   expect(await go({ commit: 'b' })).toEqual([{ name: 'bad', continued: false }])
-  expect(result()).toMatchObject({ counts: { passed: 2, failed: 0 }, commits: ['a', 'b'] })
+  expect(result()).toMatchObject({ counts: { passed: 2, failed: 0 } })
 })
 
 test('a suite that need not pass in one run repeats only its failures', async () => {
@@ -53,7 +53,7 @@ test('a suite that need not pass in one run repeats only its failures', async ()
   const { go, result } = staged({ suite: [first] }, { resumes: true, only })
   await go()
   await go({ commit: 'b' })
-  expect(result()).toMatchObject({ counts: { passed: 6, failed: 0, skipped: 2 }, expected: 1, commits: ['a', 'b'] })
+  expect(result()).toMatchObject({ counts: { passed: 6, failed: 0, skipped: 2 }, expected: 1 })
 })
 
 test('a suite that failed before the code changed runs anew once it has ended', async () => {
@@ -61,7 +61,7 @@ test('a suite that failed before the code changed runs anew once it has ended', 
   await go()
   expect(await go({ commit: 'b' })).toEqual([{ name: 'suite', continued: true }])
   expect(await go({ commit: 'b' })).toEqual([{ name: 'suite', continued: false }])
-  expect(result()).toMatchObject({ counts: { passed: 1, failed: 0 }, commits: ['b'] })
+  expect(result()).toMatchObject({ counts: { passed: 1, failed: 0 } })
 })
 
 test('a suite gets the rest of the budget, and continues in its folder', async () => {

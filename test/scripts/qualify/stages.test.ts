@@ -61,9 +61,9 @@ test('the table has the current stages, and keeps the figures of those that did 
 })
 
 test('a finished stage replaces its row', () => {
-  const result = { counts: { passed: 26, failed: 1, skipped: 14 }, expected: 2, ms: 4_980_000, commits: ['abc'] }
+  const result = { counts: { passed: 26, failed: 1, skipped: 14 }, expected: 2, ms: 4_980_000 }
   const written = withResults(page, releaseStages, ({ name }) => ({ ...result, left: name === 'etcd' ? [] : ['x'] }))
   expect(written.split('\n').filter(line => !page.includes(line))).toEqual([
-    expect.stringMatching(/^\| `etcd` \|.*\| 24 \| 1, and 2 as expected \| 14 \| 83 min \| abc \|$/),
+    expect.stringMatching(/^\| `etcd` \|.*\| 24 \| 1, and 2 as expected \| 14 \| 83 min \|$/),
   ])
 })
