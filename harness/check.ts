@@ -44,6 +44,8 @@ export interface MissedLimit {
   /** the interval that was measured */
   from: number
   to: number
+  /** Haywire's own reader timed out. Unlike the probes, it has no priority, so any overload can explain that. */
+  ofReader?: true
 }
 
 /** A guarantee that Haywire verifies after a scenario, as a pure function of the recorded history. */

@@ -36,7 +36,8 @@ export const effects = [
  * - `kill`: a process is killed
  * - `kill-until-heal`: the service is killed, and the heal starts it
  * - `hang`: a process is paused, and answers its old requests when it resumes
- * - `stop`: a service is stopped, and only the heal starts it
+ * - `service-stop`: one service is stopped, and only the heal starts it
+ * - `node-stop`: all of the node's cluster software is stopped, which its health check must notice
  * - `reboot`: the node stops taking logins, and returns by itself. Services may run in between
  * - `disk-stall`: writes to the disk block
  * - `clock-change`: the node's clock is wrong
@@ -50,7 +51,8 @@ export const mechanisms = [
   'kill',
   'kill-until-heal',
   'hang',
-  'stop',
+  'service-stop',
+  'node-stop',
   'reboot',
   'disk-stall',
   'clock-change',

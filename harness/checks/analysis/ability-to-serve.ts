@@ -56,6 +56,6 @@ export function wasBrief(view: ScenarioView, fault: FaultTimeline, t: number): b
   // A timer may fire a little early, so a hold of exactly the detection time needs the rounding.
   const lastedMs = Math.round((t - from - pausedMs(view, { from, to: t })) / 1000) * 1000
   if (lastedMs >= briefFaultMs || phaseAt(view, t - 1).name === 'failed-over') return false
-  const needsRepair = isKill(fault) || fault.mechanism === 'stop' || ['off', 'stopped'].includes(fault.effect)
+  const needsRepair = isKill(fault) || fault.mechanism === 'service-stop' || ['off', 'stopped'].includes(fault.effect)
   return !needsRepair || isReboot(fault) || isUnsettled(view)
 }

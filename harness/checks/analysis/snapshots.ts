@@ -73,7 +73,8 @@ export function placeOf({ called, node }: Pick<StateSnapshot, 'called' | 'node'>
 
 /** A reading that timed out may have missed its timeout by a moment, which an overloaded test host can explain. */
 export function unanswered(why: string, { t, waitedMs }: StateSnapshot): Finding {
-  return waitedMs === undefined ? finding(why, t) : tooLate({ byMs: 0, from: t - waitedMs, to: t }, finding(why, t))
+  if (waitedMs === undefined) return finding(why, t)
+  return tooLate({ byMs: 0, from: t - waitedMs, to: t, ofReader: true }, finding(why, t))
 }
 
 /** The differences that the scenario's begin event allows. An invalid pattern allows nothing. */

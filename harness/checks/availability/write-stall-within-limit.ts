@@ -60,7 +60,7 @@ export function writeStallWithinLimit(facts: StallFacts): OutageCheck {
     const stream = writeStream(view, endpoints, writes)
     return [
       ...writeOutagesOf(stallsIn(view), { seenBy: stream.name, limit: writeLimitName(view) }),
-      ...partialOutagesIn(view, stream, partialLimitName(view, stream)),
+      ...(facts.endpoints ? partialOutagesIn(view, stream, partialLimitName(view, stream)) : []),
     ]
   }
   return {
@@ -84,7 +84,9 @@ export function writeStallWithinLimit(facts: StallFacts): OutageCheck {
       const inDoubt = nobodyMayServe?.(view).inDoubt ?? []
       const doubtsIn = ({ from, to }: TimeWindow): Finding[] =>
         inDoubt.filter(({ fault }) => fault.began < to && ended(fault) > from)
-      const all = writeInterruptions(view, endpoints, writes, { found, limitMs: appliedLimit.limit })
+      const all = writeInterruptions(view, endpoints, writes, { found, limitMs: appliedLimit.limit }).filter(
+        ({ extent }) => facts.endpoints !== undefined || extent !== 'partial',
+      )
       const { judged = [], doubted = [] } = Object.groupBy(all, one =>
         one.extent !== 'partial' && one.longestMs > appliedLimit.limit && doubtsIn(one).length > 0
           ? 'doubted'

@@ -66,7 +66,9 @@ export function explainedByHost(
   { withClient = true }: { withClient?: boolean } = {},
 ): Finding | undefined {
   const overloads = overloadsOf(view).filter(({ onlyClient }) => withClient || !onlyClient)
-  const reasons = missed.map(({ byMs, from, to }) => {
+  const reasons = missed.map(({ byMs, from, to, ofReader }) => {
+    const busy = ofReader && lateWithHost(view, [to])
+    if (busy) return busy
     const stalls = overloads.filter(stall => stall.to >= from && stall.from <= to)
     const stoodMs = stalls.reduce((sum, { ms }) => sum + ms, 0)
     if (!stalls[0] || byMs > stoodMs) return undefined

@@ -49,7 +49,7 @@ export const stopServiceKind: FaultKind<StopService> = {
   what: 'Stops a service on a node gracefully (systemctl stop).',
   details: 'It stays down until healing runs systemctl start. It may notify its peers as it stops.',
   effect: () => 'hurt',
-  mechanism: 'stop',
+  mechanism: 'service-stop',
   stops: ({ unit }) => [unit],
   dependents: ({ dependents = [] }) => dependents,
   needs: ['root-shell'],

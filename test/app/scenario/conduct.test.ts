@@ -360,7 +360,7 @@ test.for([
 const unreadablePage = {
   check: 'gui-as-documented',
   expected: 'Degraded',
-  look: () => Promise.reject(new Unreadable('it shows "Impaired"', { repair: 'Add these lines' })),
+  look: () => Promise.reject(new Unreadable('it shows "Impaired"', { repair: { advice: 'Add these lines' } })),
 }
 const betweenLosses = (between: (story) => Promise<unknown>) =>
   scenario(async cluster => {

@@ -20,7 +20,7 @@ import { readTargetFile, readTargetName, readTargetText, targetFileText } from '
 import { limitsFor } from '../../../harness/scenario/scenario.ts'
 import { withStatedLimits } from '../../../harness/scenario/stated-limits.ts'
 import { limits, writeGap } from '../../../harness/systems/generic/limits.ts'
-import { writeLimitName } from '../../../harness/checks/analysis/client-outages.ts'
+import { writeLimitName } from '../../../harness/checks/analysis/no-outage.ts'
 import { ran } from '../../reports/verdict/commands.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-presets-'))

@@ -91,7 +91,7 @@ function hasHealthFailed(view: ScenarioView): boolean {
 
 function healthOnStoppedNodes(view: ScenarioView): Finding[] {
   return faultsOf(view)
-    .filter(({ effect, mechanism }) => effect === 'stopped' && mechanism === 'stop')
+    .filter(({ mechanism }) => mechanism === 'node-stop')
     .flatMap(stop => {
       const { from, to } = inForce([stop])
       const readings = wordsOf(view).find(({ node }) => node === stop.node)?.readings ?? []

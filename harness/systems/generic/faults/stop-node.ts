@@ -55,7 +55,7 @@ export const stopNodeKind: FaultKind<StopNode> = {
     'Proven when the node is no longer primary; on a standby, by the result of the stop or by its health check. ' +
     'Healing runs `onNodes.start` and waits for its services to run again.',
   effect: () => 'stopped',
-  mechanism: 'stop',
+  mechanism: 'node-stop',
   stops: () => 'any',
   needs: ['stop'],
   timeoutMs: stopAndStartMs,

@@ -6,6 +6,8 @@ import { sameOutputAfterRecovery } from '../../../../harness/checks/recovery/sam
 import { readHistory } from '../../../../harness/history/history.ts'
 import { runFiles } from '../../../run-files.ts'
 import { timeStandsStill, untilEnd } from '../../../until-end.ts'
+import { judgeBy } from '../../../../harness/checks/judge.ts'
+import { viewOf } from '../literal.ts'
 import { outcome } from './outcome.ts'
 
 test.each([
@@ -32,4 +34,18 @@ test.each([
   await after
   const views = scenariosOf(readHistory(`${folder}/history.jsonl`))
   expect(views.map(view => outcome(sameOutputAfterRecovery.judge(view)))).toEqual([expected])
+})
+
+test.each([
+  [1, 'fail'],
+  [700, 'unknown'],
+])('a page that times out twice while tasks wait %i ms for a CPU: %s', (waitMs, verdict) => {
+  const page = { reading: 'alarms', called: 'the alarms' }
+  const timedOut = { ...page, at: 'after', unread: 'no answer within 60 s', waitedMs: 60_000, readAgain: true }
+  const view = viewOf({ hostCrowdedMs: 150 }, [
+    { t: 1000, type: 'sample', probe: 'face', value: { ...page, at: 'before', facts: { alarms: '' } } },
+    { t: 129_000, type: 'sample', probe: 'host', value: { lateMs: 3, waitMs } },
+    { t: 130_000, type: 'sample', probe: 'face', value: timedOut },
+  ])
+  expect(judgeBy([sameOutputAfterRecovery], view, [sameOutputAfterRecovery.name])).toMatchObject([{ verdict }])
 })
