@@ -43,7 +43,7 @@ export function noRecoveryOutage({
       const heals = faultsOf(view).filter(fault => ended(fault) < Infinity).length
       const all = interruptionsOf(view, { endpoints, writes })
         .filter(({ cause }) => cause === 'return' || cause === 'recovery')
-        .map(one => ({ ...one, longestMs: one.longestMs - one.paceMs }))
+        .map(withoutPace)
       const judged = all.filter(one => !isFaultedNodesOwn(one, noOutage.limit))
       // A write takes several round trips, so a limit that is meant for a single one is too short for it.
       const allowedMs = ({ cause, stream }: ClientInterruption): number =>
@@ -80,4 +80,10 @@ export function noRecoveryOutage({
       })
     },
   }
+}
+
+/** The clients' own pace is no interruption, at either end of the possible lengths. */
+function withoutPace(one: ClientInterruption): ClientInterruption {
+  const longestMs = one.longestMs - one.paceMs
+  return { ...one, longestMs, shortestMs: Math.min(one.shortestMs, longestMs) }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { judgeScenario, scenarioOutages } from '../../../../harness/systems/checks.ts'
-import { acks, fault, heal, refuse, viewOf } from '../literal.ts'
+import { ack, acks, answers, checks, fault, heal, refuse, viewOf } from '../literal.ts'
 
 const refusals = (from: number, to: number) =>
   Array.from({ length: Math.round((to - from) * 10) - 1 }, (_, index) => from + (index + 1) / 10).flatMap(seconds =>
@@ -68,4 +68,18 @@ test('a stall with a long pause in it is reported whole', () => {
   const { ms, errorMs } = scenarioOutages(view)[0]
   expect(ms + errorMs).toBeCloseTo(5100, -2)
   expect(ms - errorMs).toBeLessThan(1200)
+})
+
+test("a slow client's own pace is not part of an outage during recovery", () => {
+  const verdictAfter = (stallSeconds: number) => {
+    const every2Seconds = (from: number) => Array.from({ length: 10 }, (_, index) => from + 2 * index)
+    const resumed = 38 + stallSeconds
+    const writes = [...every2Seconds(20), ...every2Seconds(resumed)].flatMap(seconds => {
+      const [invoked, completed] = ack(seconds, seconds)
+      return [{ ...invoked, t: (seconds === resumed ? 38 : seconds - 2) * 1000 }, completed]
+    })
+    const view = viewOf({ recoveryGapMs: 20_000 }, fault(2, 'cut'), heal(5, 'cut'), answers(0, 80), writes)
+    return checks['recovery-interrupts-nobody'].judge(view).verdict
+  }
+  expect([21.5, 22.5].map(verdictAfter)).toEqual(['pass', 'fail'])
 })
