@@ -5,14 +5,16 @@ import type { TestResult } from 'allure-js-commons'
 import { expect, test } from 'vitest'
 import { writeReports } from '../../../reports/index.ts'
 import { glossary } from '../literal.ts'
-import { judgedLine, recordPlanRun } from '../test-plan/literal.ts'
+import { judgedLine, recordPlanRun, type LiteralCase } from '../test-plan/literal.ts'
 
-async function written(pattern: string): Promise<string[]> {
-  const folder = recordPlanRun([
-    { id: '5.9', steps: ['fault', 'attested'] },
-    { id: '5.10', steps: ['fail', 'unreached'] },
-    { id: '1', chosen: false },
-  ])
+const usualCases: LiteralCase[] = [
+  { id: '5.9', steps: ['fault', 'attested'] },
+  { id: '5.10', steps: ['fail', 'unreached'] },
+  { id: '1', chosen: false },
+]
+
+async function written(pattern: string, cases = usualCases): Promise<string[]> {
+  const folder = recordPlanRun(cases)
   await writeReports(folder, { glossary, allureReport: false })
   return globSync(join(folder, pattern)).map(file => readFileSync(file, 'utf8'))
 }
@@ -51,6 +53,12 @@ test('Allure', async () => {
       "3 of 3: 1 skipped; 1. Action 1 skipped",
     ]
   `)
+})
+
+test.for(['junit.xml', 'allure-results/*-result.json'])('%s names what does not apply to a case', async pattern => {
+  const inapplicable = [{ check: 'login-survives', why: 'no logins' }]
+  const [text] = await written(pattern, [{ id: '1', begin: { inapplicable } }])
+  expect(text).toMatch(/not tested: login sessions .*no logins/)
 })
 
 test('the summary', async () => {
