@@ -175,15 +175,17 @@ export function scopeOf(
   const exemptions = view.exemptions
     .filter(({ check, during }) => during !== 'scenario' || !verdicts.some(verdict => verdict.check === check))
     .map(exemption => ({ ...where, ...exemption }))
+  const notChecked = notCheckedIn(view, verdicts, { checks, without }).map(item => ({ ...where, ...item }))
   const topicsIn = (items: { check: string }[]): Topic[] =>
     items.flatMap(({ check }) => topicIn(checks, check).topic ?? [])
+  const leftOut = [...topicsIn(exemptions), ...notChecked.map(({ topic }) => topic)]
   const passed = topicsIn(verdicts.filter(({ verdict }) => verdict === 'pass'))
   return {
     ...countedScope(verdicts, tolerancesOfChecks(checks)),
-    ...ruledOutAmong(passed.filter(topic => !topicsIn(exemptions).includes(topic))),
+    ...ruledOutAmong(passed.filter(topic => !leftOut.includes(topic))),
     ...(neverPrimary && { neverPrimary }),
     ...(sparedProxies.length > 0 && { sparedProxies }),
-    notChecked: notCheckedIn(view, verdicts, { checks, without }).map(item => ({ ...where, ...item })),
+    notChecked,
     ...(exemptions.length > 0 && { exemptions: withTitles(exemptions, checks) }),
     noLimit: outagesWithoutLimit(view).map(outage => ({ ...where, ...outage })),
     caveats: [
@@ -204,8 +206,8 @@ function outagesWithoutLimit(view: ObservedScenario): Scope['noLimit'] {
     const ofFault = [longest, ...ofAllClients.filter(({ id }) => id === longest.id)]
     const found = ofFault.find(outage => outage.ms > 0 && limitOf(outage, view).unbounded)
     if (!found) return []
-    const { fault, node, ms } = found
-    return { fault, node, ms, ...(found !== longest && longest.limitName === 'writeStallMs' && { onlyReads: true }) }
+    const { fault, node, ms, affects } = found
+    return { fault, node, ms, ...(affects === 'reads' && longest.limitName === 'writeStallMs' && { onlyReads: true }) }
   })
 }
 

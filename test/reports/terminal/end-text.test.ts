@@ -157,13 +157,10 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
 })
 
 test.each([
-  [
-    'are named if they have no limit',
-    {},
-    'PASSED: 1 check passed; no limit set for reads, which failed for up to 38 s',
-  ],
-  ['are not named if the read gap limits them', { readGapMs: 40_000 }, 'PASSED: 1 check passed'],
-])('behind a longer write stall with a limit, failed reads %s', (_, ofReads, headline) => {
+  ['reads', {}, 'PASSED: 1 check passed; no limit set for reads, which failed for up to 38 s'],
+  ['reads', { readGapMs: 40_000 }, 'PASSED: 1 check passed'],
+  ['kept connections', {}, 'PASSED: 1 check passed; no limit set for the 38 s outage'],
+] as const)('behind a longer write stall with a limit, failed %s with the limits %j', (affects, ofReads, headline) => {
   const bounds = { ...scenarioBegin.bounds, ...ofReads, writeStallMs: 60_000 }
   const limited = { ...scenarioBegin, bounds, boundSources: { outageMs: nobodyStates } }
   const events = [runEvent, limited, ...healed, ended, verdict('views-agree', 'pass', 'they agree')]
@@ -173,7 +170,7 @@ test.each([
       const [one] = glossary.measure(view).outages as [Outage]
       const writes: Outage = { ...one, ms: 41_000, affects: 'writes', limitName: 'writeStallMs' }
       const ofOneNode = { ...one, ms: 300_000 }
-      return { outages: [writes], sightings: [ofOneNode, { ...one, ms: 38_000, affects: 'reads' }, writes] }
+      return { outages: [writes], sightings: [ofOneNode, { ...one, ms: 38_000, affects }, writes] }
     },
   }
   expect(printed(events, { verdict: 'pass' }, stalled)[0]).toBe(headline)

@@ -30,6 +30,16 @@ test('a check that is exempt during the fault rules nothing out', () => {
   expect([[], [{ check: loss.check, during: 'fault', why: '' }]].map(ruledOutWith)).toEqual([['data loss'], undefined])
 })
 
+test('a topic is not ruled out if the target file sets one of its checks aside', () => {
+  const target = { ...begin[0].target, notApplicable: { 'no-acknowledged-file-lost': 'files are a cache' } }
+  const events = [{ ...begin[0], target }, begin[1], ended, verdict(loss.check, 'pass', '')]
+  const { scope } = judged(events, run('pass'))
+  expect([sayScope(scope), ...untestedLines(scope, [])]).toEqual([
+    '1 check passed',
+    'not tested: data loss (not applicable: files are a cache)',
+  ])
+})
+
 test('what was left out is named with its cases, its phase and its reason', () => {
   const places = [{ id: 'case/1', cases: ['1'] }, { id: 'case/2', cases: ['2', '3'] }, { id: 'any/reboot' }]
   const exemptions = [
