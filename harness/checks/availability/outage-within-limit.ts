@@ -65,7 +65,10 @@ export function outageWithinLimit({
         one.longestMs > limitMs && !one.measured?.open && isFaultedNodesOwn(one, limitMs)
       const all = readInterruptions(view, endpoints)
       const judged = all.filter(one => !isExcused(one))
-      const { broken, missing } = overLimit(view, judged, ({ extent, stream }) =>
+      const open = judged.filter(({ measured }) => measured?.open && measured.failed)
+      const unended = open.filter(({ ms, shortestMs }) => ms > packetMs && shortestMs <= limitMs)
+      const others = judged.filter(one => !unended.includes(one))
+      const { broken, missing } = overLimit(view, others, ({ extent, stream }) =>
         extent === 'partial'
           ? shareIsNormalWithin(appliedLimit)
           : {
@@ -74,7 +77,6 @@ export function outageWithinLimit({
             },
       )
       const met = judged.filter(({ longestMs }) => longestMs <= limitMs)
-      const open = judged.filter(({ measured }) => measured?.open && measured.failed)
       const findings: Findings = {
         tolerated: [
           ...endpoints.toleratedIn(view),
@@ -87,9 +89,7 @@ export function outageWithinLimit({
           ...unsampledProbes(view, endpoints, ({ called }) => `the outage of ${called} is unknown`),
           ...endpoints.surfacesOf(view).flatMap(({ odd }) => odd),
           ...pingsMissing(view, endpoints),
-          ...open
-            .filter(({ ms }) => ms > packetMs)
-            .map(one => finding(`${describeWithCause(view, one)}: the outage had not ended`, one.from, one.to)),
+          ...unended.map(one => finding(`${describeWithCause(view, one)}: the outage had not ended`, one.from, one.to)),
           ...missing,
         ],
         seen: () => {
