@@ -1,7 +1,7 @@
 // The values of history fields that code also needs as lists at run time.
 
 /**
- * What a fault does to its node. Checks base their expectations on this and its `Mechanism`, never on the fault's name.
+ * What a fault does to its node. Base a check on this and the fault's `Mechanism`, not on the fault's name.
  *
  * - `off`: the node has no power, is rebooting, or its kernel has crashed
  * - `frozen`: the node is paused, and later resumes where it stopped
