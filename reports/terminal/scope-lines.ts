@@ -43,7 +43,7 @@ export function passLines(scope: Scope, places: Places, room: number): string[] 
 }
 
 /** The remedy that ends a note in parentheses is left to the report. */
-export function noteLines({ caveats }: Scope, room: number): string[] {
+function noteLines({ caveats }: Scope, room: number): string[] {
   const notes = caveats.map(caveat => `note: ${caveat.replace(/ \([^()]*`[^()]*\)$/, '')}`)
   return fitted(notes, room, 'note')
 }
