@@ -237,6 +237,11 @@ export interface Access<T extends Target = Target> {
   close(): Promise<void>
 }
 
+/** Whether Haywire's own browser or connection broke, which says nothing about the product. */
+export function isOwnTrouble(error: unknown): boolean {
+  return error instanceof AccessError && ['broken', 'host-changed'].includes(error.kind)
+}
+
 /**
  * A machine could not be reached or used. `kind` says why:
  *

@@ -4,7 +4,7 @@ import { Command } from 'commander'
 import { runsThatTell } from '../../reports/trends/chance.ts'
 import { baselinesFor, type StoredRun } from '../../reports/html/baseline.ts'
 import { compare, type Side } from '../../reports/trends/compare.ts'
-import { headline } from '../../reports/terminal/end-text.ts'
+import { verdictInOneLine } from '../../reports/terminal/end-text.ts'
 import { isRunFolder, writeReports } from '../../reports/index.ts'
 import { oneLine, plain } from '../../reports/redact.ts'
 import { repeatSummary } from '../../reports/trends/summary.ts'
@@ -155,7 +155,9 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
         `--earlier: no run there passed ${oneLine(displayId('scenario', id))}, so its logs were not compared\n`,
       )
   for (const warning of unusedKnown(known, written.run)) process.stderr.write(`${oneLine(warning)}\n`)
-  process.stderr.write([headline(written.run), ...written.run.damage.map(why => `  ${oneLine(why)}`), ''].join('\n'))
+  process.stderr.write(
+    [verdictInOneLine(written.run), ...written.run.damage.map(why => `  ${oneLine(why)}`), ''].join('\n'),
+  )
   if (strict) process.exitCode = written.run.exitCode
   const allureReport = allure.generated ? allure.message : null
   if (json) process.stdout.write(`${JSON.stringify({ html, junit, allureResults, allureReport }, null, 2)}\n`)

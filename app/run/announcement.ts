@@ -1,6 +1,6 @@
 // Tells the webhook of one start and one end for each run, however many twins, workers and reruns the run has.
 import { messageOf } from '../../harness/text/error-text.ts'
-import { headline } from '../../reports/terminal/end-text.ts'
+import { verdictInOneLine } from '../../reports/terminal/end-text.ts'
 import type { JudgedRun } from '../../reports/verdict/conclusion.ts'
 import { ExitError } from '../exit.ts'
 import type { AnnouncedRun, Webhook } from './webhook.ts'
@@ -23,7 +23,7 @@ export async function announced<R extends JudgedRun>(
     await webhook.ended(first?.part ?? planned, {
       verdict: run.verdict,
       exitCode: run.exitCode,
-      summary: headline(run),
+      summary: verdictInOneLine(run),
       scenarios: run.scenarios.map(({ id, verdict, countsAs }) => ({ id, verdict, countsAs })),
       expectedFailures: run.scope.expectedFailures,
     })

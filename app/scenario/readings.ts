@@ -1,5 +1,5 @@
 // Reads the entries of a system's table, without changing anything.
-import { AccessError, type Access } from '../../harness/access.ts'
+import { isOwnTrouble, type Access } from '../../harness/access.ts'
 import type { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { redactorFor } from '../../harness/access/secrets.ts'
 import { NoteTaker } from '../../harness/scenario/steps/notes.ts'
@@ -66,13 +66,12 @@ export async function readAll(
       (error: unknown): ReadingResult & Pick<ReadingFound, 'blind' | 'waitedMs' | 'isLeftOut'> => {
         signal.throwIfAborted()
         const why = limit.expired ? `no answer within ${limitMs / 1000} s` : (error as Error).message
-        const blind = error instanceof AccessError && ['broken', 'host-changed'].includes(error.kind)
         const waitedMs = Math.round(performance.now() - started)
         return {
           told: '',
           differs: why,
           ...(error instanceof Unreadable && { unreadable: [error], ...(error.isLeftOut && { isLeftOut: true }) }),
-          ...(blind && { blind }),
+          ...(isOwnTrouble(error) && { blind: true }),
           ...(waitedMs >= shortestTimeoutMs && { waitedMs }),
         }
       },

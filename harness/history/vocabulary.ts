@@ -39,7 +39,10 @@ export const effects = [
  * - `service-stop`: one service is stopped, and only the heal starts it
  * - `node-stop`: all of the node's cluster software is stopped, which its health check must notice
  * - `reboot`: the node stops taking logins, and returns by itself. Services may run in between
+ * - `crash`: the kernel crashes
  * - `disk-stall`: writes to the disk block
+ * - `disk-full`: writes to the disk fail
+ * - `packet-delay`: the node's packets are late or lost
  * - `clock-change`: the node's clock is wrong
  * - `blocked-by-peers`: the other nodes drop the node's packets, so that its reboot does not end the partition
  * - `rollback`: nothing happens until the heal, which restores the node's former version
@@ -54,7 +57,10 @@ export const mechanisms = [
   'service-stop',
   'node-stop',
   'reboot',
+  'crash',
   'disk-stall',
+  'disk-full',
+  'packet-delay',
   'clock-change',
   'blocked-by-peers',
   'rollback',

@@ -18,7 +18,7 @@ import { sayCounted, sayOtherOutage, sayOutage, triedIn } from '../say.ts'
 import type { CaseResults, PlanResults, RunReport } from '../test-plan/results.ts'
 import { sayReasons } from '../verdict/reasons.ts'
 import { sayScope } from '../verdict/scope.ts'
-import { untestedLines } from '../verdict/untested.ts'
+import { notTestedLines } from '../verdict/untested.ts'
 import { allureSteps, statusOf, type RunAccess } from './allure-steps.ts'
 import { attemptLines } from './case-entries.ts'
 import { entriesOf, skippedIn, sayExcuse, type Counting } from './run-entries.ts'
@@ -153,7 +153,7 @@ function descriptionOf({ scenario, planCase }: Counting): string {
     ...(expected === undefined ? [] : [`Expected: ${expected}`]),
     ...(planCase ? attemptLines(planCase) : []),
     ...(stages.length > 0 ? [sayScope(scope)] : []),
-    ...(planCase ? untestedLines(scope, []) : []),
+    ...(planCase ? notTestedLines(scope, []) : []),
     ...expectedLines(scope),
     ...scope.caveats,
     ...outages.map(

@@ -3,7 +3,7 @@ import { plain } from '../redact.ts'
 import { sayOtherOutage, withStart } from '../say.ts'
 import type { RunReport } from '../test-plan/results.ts'
 import { sayScope } from '../verdict/scope.ts'
-import { untestedLines } from '../verdict/untested.ts'
+import { notTestedLines } from '../verdict/untested.ts'
 import { attemptLines } from './case-entries.ts'
 import { casesOf, type Case } from './junit-cases.ts'
 import { entriesOf, type Counting } from './run-entries.ts'
@@ -32,7 +32,7 @@ function suite({ report, scenario, planCase, cases }: Counting & { cases: Case[]
       attested: String(planCase.attested),
       ...Object.fromEntries(attemptLines(planCase).map((line, number) => [`attempt.${number + 1}`, line])),
       ...Object.fromEntries(
-        untestedLines(scenario.scope, []).map((line, number) => [`not-tested.${number + 1}`, line]),
+        notTestedLines(scenario.scope, []).map((line, number) => [`not-tested.${number + 1}`, line]),
       ),
     }),
     ...(scenario.stages.length > 0 ? { scope: sayScope(scenario.scope) } : {}),

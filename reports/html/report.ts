@@ -11,7 +11,7 @@ import { sayCases } from '../test-plan/words.ts'
 import { changesOf, countedResult, type RunReport } from '../test-plan/results.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { lacking, sayScope } from '../verdict/scope.ts'
-import { untestedLines } from '../verdict/untested.ts'
+import { notTestedLines } from '../verdict/untested.ts'
 import { script, style } from './assets.ts'
 import type { Baseline } from './baseline.ts'
 import { failureLink } from './failure-part.ts'
@@ -135,7 +135,7 @@ ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 
 /** The scope section has the rest. */
 function untestedNotice({ ending, scope, scenarios, plan }: RunReport): Markup | false {
-  const [first, ...others] = ending === 'pass' ? untestedLines(scope, placesIn(scenarios, plan)) : []
+  const [first, ...others] = ending === 'pass' ? notTestedLines(scope, placesIn(scenarios, plan)) : []
   const rest = others.length > 0 && html` <a href="#scope">What else was not tested</a>`
   return first !== undefined && html` ${sentence(first)}${rest}`
 }

@@ -1,7 +1,7 @@
 // The section of report.html that says what the verdict does not cover, and which tolerances were applied.
 import { sayCheck } from '../verdict/check-titles.ts'
 import { lacking, sayNoLimit, type NotChecked, type RunScope } from '../verdict/scope.ts'
-import { untestedLines, type Places } from '../verdict/untested.ts'
+import { notTestedLines, type Places } from '../verdict/untested.ts'
 import { html, withCode, type Markup } from './markup.ts'
 import { expectedLines } from '../verdict/qualified.ts'
 
@@ -13,7 +13,7 @@ export function scopeSection(scope: RunScope, places: Places = []): Markup | fal
       'Not checked',
       [...Map.groupBy(lacking(notChecked), ({ why }) => why)].map(([why, items]) => `${sayChecks(items)}: ${why}`),
     ),
-    part('Left out on purpose', untestedLines(scope, places, sayChecks)),
+    part('Left out on purpose', notTestedLines(scope, places, sayChecks)),
     part(
       'Scenarios skipped',
       [...Map.groupBy(skipped, ({ why }) => why)].map(([why, all]) =>

@@ -92,6 +92,12 @@ export function headline({ verdict, scope, damage, scenarios }: RunVerdict): str
   return `${word}: ${parts.filter(Boolean).join('; ')}`
 }
 
+/** For an output that has only one line. */
+export function verdictInOneLine(run: RunVerdict): string {
+  const notTested = run.verdict === 'pass' ? passLines({ ...run.scope, caveats: [] }, run.scenarios, 1) : []
+  return withPlainIds([headline(run), ...notTested].join('; '))
+}
+
 /** One line for a scenario among several, once it has ended. */
 export function endingLine(scenario: ScenarioEnd): string {
   const reasons = reasonsOf(scenario)

@@ -3,7 +3,7 @@ import { isServiceId } from '../../harness/target/untested.ts'
 import { oneLine } from '../redact.ts'
 import { count, sayFirst } from '../say.ts'
 import { lacking, notCheckedName, notCheckedTitle, type Scope } from '../verdict/scope.ts'
-import { untestedLines, type Places } from '../verdict/untested.ts'
+import { notTestedLines, type Places } from '../verdict/untested.ts'
 import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 const shownGroups = 6
@@ -38,7 +38,7 @@ export function untestedLine({ notChecked }: Scope): string[] {
 
 /** What a pass did not test, and how it is weaker than it looks. Each of the two gets a line even without room. */
 export function passLines(scope: Scope, places: Places, room: number): string[] {
-  const untested = fitted(untestedLines(scope, places), room - Math.min(1, scope.caveats.length))
+  const untested = fitted(notTestedLines(scope, places), room - Math.min(1, scope.caveats.length))
   return [...untested, ...noteLines(scope, room - untested.length)]
 }
 

@@ -71,7 +71,7 @@ export function leavesOut({ notChecked, noLimit, skipped = [] }: Scope & Partial
 
 /**
  * `7 checks passed (no split brain), 9 not checked (data loss, …); no limit set for the 540 s outage`.
- * `untestedLines` has what does not apply or is exempt.
+ * `notTestedLines` has what does not apply or is exempt.
  */
 export function sayScope(scope: Scope & Partial<RunScope>): string {
   const { passed, failed, undecided } = scope

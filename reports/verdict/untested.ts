@@ -18,7 +18,7 @@ const phaseWords: Record<ExemptPhase, string> = {
 const mostNamed = 2
 
 /** `not tested in case TC-1: data loss, failed writes (the scenario runs without a workload)`, the most important first. */
-export function untestedLines({ notChecked, exemptions = [] }: Scope, places: Places, sayWhat = sayTopics): string[] {
+export function notTestedLines({ notChecked, exemptions = [] }: Scope, places: Places, sayWhat = sayTopics): string[] {
   const all: (NotChecked & { during?: ExemptPhase })[] = [
     ...exemptions,
     ...notChecked.filter(({ notApplicable }) => notApplicable),

@@ -109,9 +109,11 @@ async function testTarget(target: Target, file: string, options: Options, print:
   const open = readings.filter(({ reading }) => target.unwatched?.[reading] === undefined)
   for (const line of [...describeVersions(target, readings), ...describeRepairs(findings, open, accepted)]) print(line)
   if (accept && !healthy) print(`\n--accept adds nothing to ${file} until the check finds the cluster healthy`)
-  const proposals = describeAccepted(accepted)
+  const unlisted = Object.entries<string>(accepted.unwatched).filter(([name]) => target.unwatched?.[name] === undefined)
+  const additions = { ...accepted, unwatched: Object.fromEntries(unlisted) }
+  const proposals = describeAccepted(additions)
   if (proposals.length > 0) {
-    if (accept) writeAccepted(file, accepted)
+    if (accept) writeAccepted(file, additions)
     const heading = accept ? 'added to' : 'runs will not check what differs; `--accept` adds this to'
     print([`\n${heading} ${file}:`, ...proposals].join('\n  '))
   }

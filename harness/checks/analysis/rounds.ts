@@ -66,8 +66,8 @@ function isKind(kind: unknown): boolean {
 function closest(kinds: Kind[], episode: Episode, view: ScenarioView): Kind {
   const harmful = episode.faults.filter(({ effect }) => effect !== 'unharmed')
   const faults = harmful.length > 0 ? harmful : episode.faults
-  const failures: string[] = faults.map(({ fault, effect }) =>
-    fault === 'disk-full' ? fault : failureBy(fault, effect),
+  const failures: string[] = faults.map(({ fault, effect, mechanism }) =>
+    mechanism === 'disk-full' ? mechanism : failureBy(fault, effect),
   )
   const hit = nodesOf(view).filter(name => faults.some(({ node }) => node === name))
   const affected = affectedBy(hit, episode.requested, view)

@@ -19,6 +19,9 @@ export interface Stall {
 /** The time between two samples of the test host. */
 export const hostPeriodMs = 1000
 
+/** The CPU time of the task whose wait a sample has. */
+const taskMs = 50
+
 export const stallsOf = memoized((view): Stall[] =>
   readingsOf(view, { probe: 'host' }, value => (isRecord(value) ? value : undefined)).readings.map(({ t, value }) => {
     const [probesMs, waitMs] = [numberIn(value?.lateMs), numberIn(value?.waitMs)]
@@ -26,7 +29,9 @@ export const stallsOf = memoized((view): Stall[] =>
     const { 'client container': client, ...nodes } = isRecord(value?.stalledMs) ? value.stalledMs : {}
     // A fault may take a node's CPU on purpose.
     const unharmed = Object.entries(nodes).filter(([node]) => !wasHit(view, { node, ...period }, 0))
-    const nodeMs = Math.max(0, ...unharmed.map(([, ms]) => numberIn(ms)))
+    // A simulator's nodes are plain processes, which wait for a CPU as long as the measured task does.
+    const ofProcessesMs = view.run?.target?.simulator ? (hostPeriodMs * waitMs) / (waitMs + taskMs) : 0
+    const nodeMs = Math.max(ofProcessesMs, ...unharmed.map(([, ms]) => numberIn(ms)))
     return { ...period, probesMs, waitMs, nodeMs, clientMs: numberIn(client) }
   }),
 )

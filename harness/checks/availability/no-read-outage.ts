@@ -15,6 +15,7 @@ import { faultsOf } from '../analysis/faults.ts'
 import { conclude, finding, gap, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import { gapLimitOf } from '../analysis/no-outage.ts'
 import { overLimit } from '../analysis/over-limit.ts'
+import { refusalIn } from '../analysis/refusals.ts'
 import { lostBackend } from '../tolerances/lost-backend.ts'
 import { outageTolerances } from '../tolerances/outages.ts'
 import { limitOf, fromTo, missingLimit } from '../analysis/format.ts'
@@ -65,8 +66,8 @@ export function noReadOutage({
       const isMisrouted = all.some(one => one.isMisrouted)
       const gaps = all
         .filter(one => one.extent !== 'partial' && !one.isMisrouted && !gone(one.stream.node))
-        // No interruption is expected here, so the best estimate decides.
-        .map(one => ({ ...one, shortestMs: one.ms }))
+        // No interruption is expected here, so the best estimate decides, and even a slow refusal is a wrong result.
+        .map(one => ({ ...one, shortestMs: one.ms, isRefused: Boolean(one.measured && refusalIn(one.measured)) }))
       const rule = { limit, expected: `no gap longer than ${limit.said}`, forbidsRefusals: true }
       const { broken, missing } = overLimit(view, gaps, () => rule)
       const pages = page ? readingsOf(view, { probe: page.probe }, page.read) : { readings: [], odd: [] }

@@ -49,6 +49,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
     'and space that the product frees stays free. Haywire never fills the root file system, DRBD, or a disk ' +
     'larger than the target allows.',
   effect: () => 'hurt',
+  mechanism: 'disk-full',
   needs: ['root-shell', 'database-disk'],
   step: { make: node => diskFull(node) },
   hazards: () => [whyNotFill],

@@ -82,6 +82,7 @@ const onNode: FaultKind<ImpairedLinks> = {
     'Uses netem if the kernel has it, or else a small relay on the node, which needs nft and Python. Incoming ' +
     "packets and Haywire's own SSH session are not affected.",
   effect: () => 'hurt',
+  mechanism: 'packet-delay',
   needs: ['impaired-links'],
   step: faultStep({
     parameters: {

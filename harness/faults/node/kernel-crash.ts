@@ -56,6 +56,7 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
     'and watchdog act as configured. Healing resets a node that still hangs; without a power driver, it reboots by ' +
     `itself after ${unpoweredRebootS} s.`,
   effect: () => 'off',
+  mechanism: 'crash',
   keepsPower: true,
   needs: ['root-shell', 'own-kernel'],
   step: { needs: () => ['kernel-consent'], make: node => crashKernel(node) },

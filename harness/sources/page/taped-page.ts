@@ -37,9 +37,10 @@ export async function layoutOnTape(
 ): Promise<Output | undefined> {
   if (!isNeeded && currentTape()?.isReplay !== false) return undefined
   const question = { at: 'the browser', ask: `the layout of ${page}` }
-  return await taped(
+  const output = await taped(
     () => question,
     () => untaped(read),
     keptPage,
   )
+  return isNeeded ? output : undefined
 }

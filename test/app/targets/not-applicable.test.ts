@@ -4,7 +4,7 @@ import { checksOn } from '../../../app/catalogue/capabilities.ts'
 import { readTargetText } from '../../../app/targets/target-file.ts'
 import { scopeSection } from '../../../reports/html/scope.ts'
 import { leavesOut, sayScope } from '../../../reports/verdict/scope.ts'
-import { untestedLines } from '../../../reports/verdict/untested.ts'
+import { notTestedLines } from '../../../reports/verdict/untested.ts'
 import { begin, ended, judged, run, verdict } from '../../reports/literal.ts'
 
 const head = `name: lab
@@ -35,7 +35,7 @@ test('--strict accepts it, but not another check that was left out', () => {
   }
   const scope = scopeWith('login-survives')
   expect(sayScope(scope)).toBe('1 check passed')
-  expect(untestedLines(scope, [])).toEqual(['not tested: login sessions (not applicable: no logins)'])
+  expect(notTestedLines(scope, [])).toEqual(['not tested: login sessions (not applicable: no logins)'])
   expect(JSON.stringify(scopeSection(scope))).toContain('not applicable: no logins')
   expect([scope, scopeWith('login-survives', 'linearizable')].map(leavesOut)).toEqual([false, true])
 })

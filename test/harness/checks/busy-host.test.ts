@@ -100,6 +100,17 @@ test('an overloaded host explains what was late, and does not affect what was on
   expect(judged(crowded(tell(plannedHandover))).verdicts.every(({ verdict }) => verdict === 'pass')).toBe(true)
 })
 
+test.for([
+  [{ simulator: true }, 'unknown'],
+  [{}, 'fail'],
+] as const)('without containers, a wait for the CPU delays only a simulator: %j', ([target, verdict]) => {
+  const events = tell({ ...plannedHandover, bounds: { ...plannedHandover.bounds, convergenceMs: 2000 } }).map(event => {
+    if (event.type === 'run') return { ...event, target: { ...event.target, ...target } }
+    return event.type === 'sample' && event.probe === 'host' ? { ...event, value: { lateMs: 3, waitMs: 700 } } : event
+  }) as HistoryEvent[]
+  expect(judged(events).verdicts.filter(one => one.verdict !== 'pass')).toMatchObject([{ verdict }])
+})
+
 test('answers that come late on a busy host are no refusals; a service that hangs is', () => {
   const served = (...late: { t: number; ms: number }[]): string => {
     const events = tell(plannedHandover).map(event => {

@@ -1,7 +1,7 @@
 // A pass leads with what it has proven, and says where it left something out.
 import { expect, test } from 'vitest'
 import { sayScope } from '../../../reports/verdict/scope.ts'
-import { untestedLines } from '../../../reports/verdict/untested.ts'
+import { notTestedLines } from '../../../reports/verdict/untested.ts'
 import { begin, ended, fault, judged, run, verdict } from '../literal.ts'
 
 const loss = { check: 'no-acknowledged-account-lost', title: 'No data loss', topic: 'data loss' }
@@ -34,7 +34,7 @@ test('a topic is not ruled out if the target file sets one of its checks aside',
   const target = { ...begin[0].target, notApplicable: { 'no-acknowledged-file-lost': 'files are a cache' } }
   const events = [{ ...begin[0], target }, begin[1], ended, verdict(loss.check, 'pass', '')]
   const { scope } = judged(events, run('pass'))
-  expect([sayScope(scope), ...untestedLines(scope, [])]).toEqual([
+  expect([sayScope(scope), ...notTestedLines(scope, [])]).toEqual([
     '1 check passed',
     'not tested: data loss (not applicable: files are a cache)',
   ])
@@ -48,7 +48,7 @@ test('what was left out is named with its cases, its phase and its reason', () =
     { ...loss, scenario: 'any/reboot', during: 'scenario', why: 'no workload' },
   ]
   const notChecked = places.map(({ id }) => ({ check: 'login', scenario: id, why: 'no login', notApplicable: true }))
-  expect(untestedLines({ ...clean, exemptions, notChecked }, places)).toEqual([
+  expect(notTestedLines({ ...clean, exemptions, notChecked }, places)).toEqual([
     'not tested in case 1 and any/reboot: data loss (no workload)',
     'not tested in cases 2, 3 during the faults: failback (roles may change)',
     'not tested: login (no login)',

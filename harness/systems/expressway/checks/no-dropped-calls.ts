@@ -2,7 +2,7 @@
 import type { Check } from '../../../check.ts'
 import { evidenceOf, isRecord, nodesOf, readingsOf } from '../../../checks/analysis/evidence.ts'
 import { sinceFault } from '../../../checks/analysis/faults.ts'
-import { conclude, finding } from '../../../checks/analysis/findings.ts'
+import { conclude, finding, tooLate } from '../../../checks/analysis/findings.ts'
 import { atTime } from '../../../checks/analysis/format.ts'
 import { isUntouched } from './untouched.ts'
 import { always } from '../../../checks/rules.ts'
@@ -37,13 +37,14 @@ export const noDroppedCalls: Check = {
     const unplanned = dropped.filter(drop => !overlapsPlannedOutage(view, drop))
     return conclude({
       tolerated: [unplanned.length < dropped.length && plannedOutage],
-      broken: unplanned.map(({ node, by, t }) =>
-        finding(
+      broken: unplanned.map(({ node, by, t, from, to }) => {
+        const found = finding(
           `expected the call through ${node} to continue, as that peer had no fault; ` +
             `it was dropped ${atTime(t)} (${by}; ${sinceFault(view, t)})`,
           t,
-        ),
-      ),
+        )
+        return by === 'timeout' ? tooLate({ byMs: 0, from, to, ofReader: true }, found) : found
+      }),
       missing: lines
         .filter(({ readings }) => !readings.some(({ value }) => value?.state === 'goes on'))
         .map(({ node }) => finding(`no call through ${node} was ever seen in progress`)),

@@ -9,7 +9,6 @@ import { clockSkew } from '../../../checks/analysis/node-state.ts'
 import { spansOf, takeoversIn, type Takeover } from '../../../checks/analysis/roles.ts'
 import { atTime } from '../../../checks/analysis/format.ts'
 import { samplingTolerances } from '../../../checks/analysis/windows.ts'
-import { kernelCrashKind } from '../../../faults/node/kernel-crash.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { primaries } from '../checks/readings.ts'
 import { periodMs } from '../sampler/pace.ts'
@@ -94,7 +93,7 @@ function orderOf(view: ScenarioView, { from, to }: Takeover, samples: ProbeReadi
 
   if (last.t > tookAt) return failed(`it was still primary ${atTime(last.t)}`)
   const powerLoss = faults.find(({ effect }) => effect === 'off')
-  const stopped = powerLoss?.fault === kernelCrashKind.name ? 'crashed' : 'lost power'
+  const stopped = powerLoss?.mechanism === 'crash' ? 'crashed' : 'lost power'
   if (powerLoss) return passed(`${node} ${stopped} ${atTime(powerLoss.began)}`, powerLoss.began)
   const fencing = fencingsOf(view).find(one => one.node === node && one.by >= last.t)
   if (fencing && fencing.by <= tookAt) return passed(describeFencing(fencing), fencing.by)

@@ -35,7 +35,7 @@ function excusedIn(view: ScenarioView): (TimeWindow & { node: string })[] {
   return [
     // A pulled cable would stop the replies that iptables lets through, and added latency makes old replies look new.
     ...faultsOf(view)
-      .filter(({ fault, effect }) => effect === 'cut-off' || effect === 'frozen' || fault === 'impair-links')
+      .filter(({ effect, mechanism }) => effect === 'cut-off' || effect === 'frozen' || mechanism === 'packet-delay')
       .map(fault => ({ node: fault.node, from: fault.began, to: ended(fault) })),
     ...thawsOf(view),
     ...deposalsOf(view, primaries(view), records),

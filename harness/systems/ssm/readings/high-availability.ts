@@ -3,7 +3,8 @@ import { eventLogs, readEvents } from '../access/pages/event-log.ts'
 import type { HaPage } from '../access/pages/high-availability.ts'
 import { words } from '../labels.ts'
 import { type Kind, type Shared, oncePerRound, lacking } from './kind.ts'
-import { unreadableIn } from '../../../unreadable.ts'
+import { isOwnTrouble } from '../../../access.ts'
+import { Unreadable, unreadableIn } from '../../../unreadable.ts'
 import { marked } from '../facts/values.ts'
 import { placeOf } from '../parse/wording.ts'
 
@@ -77,6 +78,7 @@ export const haReadings = {
     async read(gui, { signal }) {
       const events = await gui.read(eventLogs, readEvents, signal).catch((error: unknown) => {
         signal.throwIfAborted()
+        if (isOwnTrouble(error) && !(error instanceof Unreadable)) throw error
         throw new Error('there is no line with a time', { cause: error })
       })
       return { told: `${events.length} events` }

@@ -28,6 +28,8 @@ export function rowsResult(rows: string[]): ReadingResult {
 }
 
 export function lacking(expected: SsmWord[], shown: string[]): Pick<ReadingResult, 'differs'> {
-  const missing = expected.map(key => usual[key][0]).filter(word => !shown.includes(word))
+  const missing = expected
+    .filter(key => !shown.includes(usual[key][0]))
+    .map(key => `${usual[key][0]} (\`labels.${key}\`)`)
   return missing.length === 0 ? {} : { differs: `it has no ${missing.join(', no ')}` }
 }

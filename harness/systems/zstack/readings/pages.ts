@@ -1,4 +1,5 @@
 // What Haywire reads from the platform's web UI.
+import { isOwnTrouble } from '../../../access.ts'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { Unreadable } from '../../../unreadable.ts'
 import type { ReadingResult, Reading } from '../../contract/reading.ts'
@@ -86,6 +87,8 @@ async function readHostsPage(gui: ZstackGui, { target, signal }: Found): Promise
     return instead ? { ...result, differs: doubt?.message, instead } : result
   } catch (error) {
     signal.throwIfAborted()
+    // The caller tells Haywire's own trouble from a page that differs.
+    if (isOwnTrouble(error) && !(error instanceof Unreadable)) throw error
     const unread = error instanceof Unreadable && { unreadable: [error] }
     if (error instanceof Unreadable && error.isLeftOut) return { told: '', ...unread }
     const differs = (error as Error).message.split('\n')[0] ?? `no hosts of ${target.name} are shown`

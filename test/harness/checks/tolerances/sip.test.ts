@@ -75,3 +75,11 @@ test('in a planned outage calls may drop, and the time to register counts from t
   for (const inside of [backAt(55), dropAt(30)]) expect(inside).toEqual(['pass', 'planned-outage'])
   for (const [outside] of [backAt(56), dropAt(50)]) expect(outside).toBe('fail')
 })
+
+test.each([
+  ['timeout', 1],
+  ['481', 0],
+])('a call that ended by %s has %i missed limits that an overloaded host may explain', (by, missed) => {
+  const verdict = judge(noDroppedCalls, 'long-call', { state: 'goes on' }, t => t === 50 && { state: 'over', by })
+  expect([verdict.verdict, verdict.missedLimits?.length ?? 0]).toEqual(['fail', missed])
+})
