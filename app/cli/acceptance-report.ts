@@ -82,6 +82,7 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
     document: report.document,
     seal,
   }
+  const signed = options.key === undefined ? '' : ' --public-key KEY'
   process.stdout.write(
     options.json
       ? `${JSON.stringify({ ...summary, ...files }, null, 2)}\n`
@@ -93,7 +94,7 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
           `excel   ${files.xlsx}`,
           ...files.annex.map(({ html, pdf }) => `annex   ${pdf ?? html}`),
           `digest  ${grouped(seal)}`,
-          `check   ${haywireCommand()} verify ${relative(process.cwd(), out) || '.'}\n`,
+          `check   ${haywireCommand()} verify ${relative(process.cwd(), out) || '.'}${signed}\n`,
         ].join('\n'),
   )
 }

@@ -63,6 +63,10 @@ export function beginRun(
   writeRunContext(contextPath, context)
   const history = new HistoryWriter(context.historyPath, clock)
   const { name, system, twin, client, power, dataDirectories } = target
+  const ownReadings = [
+    ...Object.keys(target.readings ?? {}),
+    ...Object.keys(target.words ?? {}).map(key => `labels.${key}`),
+  ]
   const resumes = earlier.map(({ folder, run }) => ({
     path: relative(realpathSync(runDir), folder),
     startedAt: run.clock.utc,
@@ -78,7 +82,7 @@ export function beginRun(
       ...(target.simulator && { simulator: true }),
       ...(target.ignoreFirewallRules && { ignoreFirewallRules: target.ignoreFirewallRules }),
       ...(target.notApplicable && { notApplicable: target.notApplicable }),
-      ...(target.readings && { ownReadings: Object.keys(target.readings) }),
+      ...(ownReadings.length > 0 && { ownReadings }),
       ...(target.untested && { untested: target.untested }),
       ...systemOf(target).noted(target),
       client: client !== undefined,

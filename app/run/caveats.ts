@@ -59,6 +59,6 @@ function ignoredRules({ run }: ScenarioView): string[] {
 function ownReadings({ run }: ScenarioView): string[] {
   const names = run?.target?.ownReadings
   return Array.isArray(names) && names.length > 0
-    ? [`the target file's own rules replaced Haywire's for reading ${names.join(', ')}`]
+    ? [`the target file changes how Haywire reads the product: ${names.join(', ')}`]
     : []
 }

@@ -32,7 +32,7 @@ import { stopIfProbesCrash } from './lost-probes.ts'
 import { nodeUsageOf } from './node-usage.ts'
 import { holdCluster } from '../targets/lock.ts'
 import type { Presenter } from './presenter.ts'
-import { resultsOf, stillOpen, withRunProblems } from './run-problems.ts'
+import { asInterrupted, resultsOf, stillOpen, withRunProblems } from './run-problems.ts'
 import type { FromRunner } from './runner.ts'
 import { startRunner, type Runner } from './start-runner.ts'
 import { Webhook } from './webhook.ts'
@@ -219,7 +219,8 @@ export async function runOnce(options: RunOptions): Promise<{
   }
 
   const { crash } = await probes.ended
-  const { results: own, blind } = resultsOf(scenarios, answer, { path: context.historyPath, writer: history })
+  const { results: found, blind } = resultsOf(scenarios, answer, { path: context.historyPath, writer: history })
+  const own = abandoned.aborted ? found.map(asInterrupted) : found
   const stopped = crash === undefined || interrupted.aborted ? own : own.map(one => stoppedByHaywire(one, crash))
   const results = withRunProblems(stopped, { blind: crash ?? blind, open: stillOpen(journal) })
   const about = {

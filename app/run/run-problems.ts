@@ -37,6 +37,11 @@ export function resultsOf(
   }
 }
 
+/** A second Ctrl-C kills the runner, which is no crash. Its failures stay listed. */
+export function asInterrupted(result: ScenarioResult): ScenarioResult {
+  return result.unfinished ? { ...result, verdict: 'interrupted', why: 'interrupted twice' } : result
+}
+
 /**
  * Active faults make every result unhealed, unless a scenario has reported them as its own. A crash of the probes makes
  * a pass inconclusive. Neither is caused by an overloaded host, so neither allows a rerun.

@@ -6,6 +6,12 @@ import { places } from './digest.ts'
 import { pictureHtml } from './printed-picture.ts'
 import { fact, paperTable, sign } from './report.ts'
 
+export function blocksHtml(blocks: Block[]): Markup {
+  const closing = blocks.findIndex(block => block.kind === 'heading' && block.closes)
+  const all = blocks.map(blockHtml)
+  return closing < 0 ? html`${all}` : html`${all.slice(0, closing)}<div class="closing">${all.slice(closing)}</div>`
+}
+
 export function blockHtml(block: Block): Markup {
   switch (block.kind) {
     case 'title': {
@@ -16,7 +22,7 @@ ${source && html`<img alt="" src="${source}">`}</header>`
     }
     case 'heading':
       return block.level === 2
-        ? html`<h2 class="${block.closes ? 'closing' : block.startsPage && 'starts-page'}">${block.text}</h2>`
+        ? html`<h2 class="${block.startsPage && !block.closes && 'starts-page'}">${block.text}</h2>`
         : html`<h3>${block.text}</h3>`
     case 'text':
       return html`<div class="${block.framed ? 'notice' : 'text'}">${cell(block.lines)}</div>`

@@ -11,7 +11,7 @@ import { wordsOf, type AcceptanceReport, type Paper, type SourceDocument } from 
 import type { Details } from './details.ts'
 import { filesIn, listedFile, sha256, type Listed } from './evidence-list.ts'
 import { findingLine } from './findings.ts'
-import { blockHtml } from './blocks-html.ts'
+import { blocksHtml } from './blocks-html.ts'
 import { decisionWords } from './cover.ts'
 import type { Picture } from './picture.ts'
 import { htmlPage } from './page.ts'
@@ -112,7 +112,7 @@ export function renderAcceptanceReport(
 } {
   const { words } = report
   const decision = decisionWords(report)
-  const page = htmlPage(report, { title: decision, body: html`${signedPages(report).map(blockHtml)}` })
+  const page = htmlPage(report, { title: decision, body: blocksHtml(signedPages(report)) })
   const record: Record = {
     format: 1,
     document: report.document,

@@ -38,7 +38,7 @@ const target = z.object({
   twin: z.boolean(),
   twinOf: z.string().optional().describe('The product whose twin ran as this generic cluster.'),
   simulator: z.boolean().optional().describe('The target file says that the product is only simulated.'),
-  ownReadings: z.array(z.string()).optional().describe('The names of the entries in `readings`.'),
+  ownReadings: z.array(z.string()).optional().describe('The names of the entries in `readings` and `labels`.'),
   notApplicable: z
     .record(z.string(), z.string())
     .optional()

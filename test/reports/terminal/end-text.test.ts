@@ -270,6 +270,6 @@ test("a pass names the facts that the target file's own rules read", () => {
   const own = { ...runEvent, target: { ...runEvent.target, ownReadings: ['ha-status.role'] } }
   const events = [own, scenarioBegin, ended, verdict('views-agree', 'pass', 'they agree')]
   expect(printed(events, { verdict: 'pass' }, { ...glossary, caveats: caveatsOf })).toContain(
-    "note: the target file's own rules replaced Haywire's for reading ha-status.role",
+    'note: the target file changes how Haywire reads the product: ha-status.role',
   )
 })
