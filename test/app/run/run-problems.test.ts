@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { resultsOf, withRunProblems } from '../../../app/run/run-problems.ts'
+import { asInterrupted, resultsOf, withRunProblems } from '../../../app/run/run-problems.ts'
 import type { ScenarioResult } from '../../../app/scenario/result.ts'
 import { HistoryWriter, readHistory } from '../../../harness/history/history.ts'
 import type { Scenario } from '../../../harness/scenario/scenario.ts'
@@ -43,4 +43,12 @@ test('a runner that dies loses neither the finished scenarios nor a failure of t
   expect(readHistory(path)).toContainEqual(expect.objectContaining({ type: 'verdict', verdict: 'fail' }))
   // Its report of errors outside the scenarios is missing.
   expect(resultsOf(scenarios.slice(0, 1), answer, history).blind).toBe('killed')
+})
+
+test('after a second Ctrl-C, only the scenarios that had not ended count as interrupted', () => {
+  const [ended, running] = results('fail', 'fail')
+  expect([ended, { ...running, unfinished: true }].map(asInterrupted).map(({ verdict }) => verdict)).toEqual([
+    'fail',
+    'interrupted',
+  ])
 })

@@ -3,7 +3,7 @@ import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { PageReader } from '../../../access/browser/page-reader.ts'
 import type { Seen } from '../../../access/browser/page-query.ts'
 import { wordsOf } from '../../../access/browser/secrets-on-page.ts'
-import type { Access } from '../../../access.ts'
+import { AccessError, type Access } from '../../../access.ts'
 import type { Output } from '../../../source-result.ts'
 import { shownOutputOf } from '../../../sources/page/whole-page.ts'
 import { hasOwnOutput } from '../../../target/keys/readings.ts'
@@ -26,6 +26,9 @@ import { aborted, limited } from '../../../time/deadline.ts'
 
 /** The pages and actions that have worked in a browser. If one fails later, its wording is not the cause. */
 const understood = new WeakMap<KeptBrowser, Set<string>>()
+
+/** The next visit logs in again. */
+class SessionExpired extends AccessError {}
 
 export class ZstackGui {
   readonly wording: ZstackWording
@@ -54,8 +57,10 @@ export class ZstackGui {
     if (![0, Object.keys(facts).length].includes(entries.filter(hasOwnOutput).length))
       throw new Unreadable(`the columns of the hosts need one source: put it under \`readings.${hostsPageRead}\``)
     const access = { target, readSource: this.#access?.readSource?.bind(this.#access) }
-    const ask = (): Promise<{ raw: Seen; output: Output }> =>
+    const read = (): Promise<{ raw: Seen; output: Output }> =>
       this.visit(reader => this.#hostsPage(reader, entries.length > 0, signal), signal, 'the page of hosts')
+    const ask = (): ReturnType<typeof read> =>
+      read().catch((error: unknown) => (error instanceof SessionExpired ? read() : Promise.reject(error)))
     return hostsOf(await readFacts(facts, { access, signal, ask }))
   }
 
@@ -99,8 +104,10 @@ export class ZstackGui {
     understood.set(this.#browser, known)
     return this.#tab.attempt(async () => {
       let reader = await this.#load(signal)
+      let wasLoggedIn = false
       try {
-        if ((await this.#loginState(reader, signal)) === 'logged out') {
+        wasLoggedIn = (await this.#loginState(reader, signal)) === 'logged in'
+        if (!wasLoggedIn) {
           await this.#logIn(reader, signal)
           if (this.#tab.hasKeptConnection) reader = await this.#tab.close().then(() => this.#load(signal))
         }
@@ -108,6 +115,11 @@ export class ZstackGui {
         if (called !== undefined) known.add(called)
         return result
       } catch (error) {
+        // The application draws its menu from a stored session, and learns only from a request that this has expired.
+        if (wasLoggedIn && error instanceof NotObserved && (await this.#asksToLogIn(reader, signal))) {
+          await this.#tab.forget()
+          throw new SessionExpired('broken', "Haywire's session in the web UI had expired", { cause: error })
+        }
         if (called === undefined || known.has(called) || !(error instanceof NotObserved) || error.unseen) throw error
         throw notUnderstood(called, error, await reader.look(signal)) ?? error
       }
@@ -144,6 +156,11 @@ export class ZstackGui {
     const page = await this.#tab.page()
     await this.#tab.goTo(page, new URL('/', this.#target.managementVm.ui).href, signal)
     return new PageReader(page, { within: this.#target.twin ? '10s' : '30s' })
+  }
+
+  async #asksToLogIn(reader: PageReader, signal: AbortSignal): Promise<boolean> {
+    const seen = await reader.look(signal).catch(() => undefined)
+    return seen?.field(anyOf(this.wording.password)) !== undefined
   }
 
   #loginState(reader: PageReader, signal: AbortSignal): Promise<'logged out' | 'logged in'> {

@@ -1,7 +1,7 @@
 // The page of hosts is read by its facts. One in other words is unreadable, and one that does not load has failed.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { KeptBrowser } from '../../../../../harness/access/browser/browser.ts'
 import { ZstackGui } from '../../../../../harness/systems/zstack/access/gui.ts'
 import { statesIn, statusesIn, wordIn } from '../../../../../harness/systems/zstack/access/hosts.ts'
@@ -66,6 +66,39 @@ describe.skipIf(noBrowser)('in a browser', { timeout: 120_000 }, () => {
       ['nfs-1', 'Enabled', 'Connected'],
       ['nfs-2', 'Enabled', 'Disconnected'],
     ])
+  })
+
+  test('a stored session that has expired is replaced, although the menu shows at first', async () => {
+    let valid = 'first'
+    const application = `<body><script>
+      const form = () => {
+        document.body.innerHTML = '<label>Account <input></label><label>Password <input type=password></label><button>Log in</button>'
+        document.querySelector('button').onclick = async () => (sessionStorage.token = await (await fetch('/login')).text(), menu())
+      }
+      const menu = () => {
+        document.body.innerHTML = '<button>Hosts</button>'
+        document.querySelector('button').onclick = async () => {
+          const answer = await fetch('/hosts/' + sessionStorage.token)
+          if (answer.ok) document.body.innerHTML = await answer.text()
+          else delete sessionStorage.token, form()
+        }
+      }
+      sessionStorage.token ? menu() : form()
+    </script>`
+    await using web = createServer(({ url }, response) => {
+      const bodies = { '/': application, '/login': valid, [`/hosts/${valid}`]: offline }
+      const body = url.startsWith('/zstack') ? '{"inventory":{"uuid":"1"}}' : bodies[url]
+      response.writeHead(body ? 200 : 401, { 'content-type': 'text/html' }).end(body)
+    })
+    await once(web.listen(0, '127.0.0.1'), 'listening')
+    const ui = `http://127.0.0.1:${web.address().port}`
+    vi.stubEnv('HAYWIRE_TEST_PASSWORD', 'secret')
+    const managementVm = { ui, api: ui, username: 'admin', password: 'env:HAYWIRE_TEST_PASSWORD' }
+    const gui = new ZstackGui({ nodes, twin: true, managementVm }, browser)
+    expect(await gui.hosts(untilEnd())).toHaveLength(2)
+    valid = 'second'
+    expect(await gui.hosts(untilEnd())).toHaveLength(2)
+    await gui.close()
   })
 
   test('a page that does not load, or has no hosts, has failed', async () => {
