@@ -56,8 +56,6 @@ interface SipInterruption {
   what: Attempt
   from: number
   to: number
-  /** the gap ended because the SIP endpoint was served again */
-  closed?: true
 }
 
 export const endpointsAreServed = served({
@@ -138,10 +136,10 @@ function served({
           ...interruptions
             .filter(one => overMs(one) > 0)
             .map(one => {
-              const { from, to, closed } = one
+              const { from, to } = one
               const limit = isExplained(one) ? `${appliedLimit.said} of a loss` : `${sayMs(oneLostMs)} without a fault`
               const found = finding(`expected every SIP endpoint to be served within ${limit}; ${said(one)}`, from)
-              return closed ? tooLate({ byMs: overMs(one), from, to }, found) : found
+              return tooLate({ byMs: overMs(one), from, to }, found)
             }),
           ...seen.flatMap(activity => keepsFailing(view, interruptionsOf(activity).filter(isTolerated))),
         ],
@@ -224,7 +222,6 @@ function refusedPairs(view: ScenarioView, limitMs: number): SipInterruption[] {
       const { to, served } = value
       const open = refused.get(to)
       refused.delete(to)
-      if (served && open) open.closed = true
       if (served) return []
       // That peer may have had no SIP endpoint to call for a while.
       const goesOn = open && t - open.to <= limitMs
@@ -249,7 +246,7 @@ function interruptionsOf({ what, readings }: Activity): SipInterruption[] {
   for (const { t, end, value } of readings) {
     if (!value?.served) from ??= t
     else if (from !== undefined) {
-      interruptions.push({ what, from, to: end, closed: true })
+      interruptions.push({ what, from, to: end })
       from = undefined
     }
   }

@@ -42,10 +42,10 @@ test('an endpoint may lose one attempt without a fault', () => {
   })
 })
 
-test('an endpoint that is served late has missed a limit; one that is never served again is simply broken', () => {
+test('an endpoint that is served late or never again fails, unless the test host stood still for as long', () => {
   expect(applied(unregistered(21, 36))).toEqual(['pass'])
   expect(unregistered(21, 37).missedLimits).toEqual([{ byMs: 1000, from: 21_000, to: 37_000 }])
-  expect(unregistered(100, until)).toEqual({ verdict: 'fail', why: expect.any(String), at: [100_000] })
+  expect(unregistered(100, until)).toMatchObject({ verdict: 'fail', missedLimits: [{ byMs: 12_000, from: 100_000 }] })
 })
 
 test.each([
