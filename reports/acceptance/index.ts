@@ -1,6 +1,5 @@
 // Assembles an acceptance report from runs and details.yaml: its data, its pages, and the record that verifies them.
 import type { KeyObject } from 'node:crypto'
-import { html } from '../html/markup.ts'
 import type { Glossary } from '../model.ts'
 import type { Language } from '../language/language.ts'
 import { Translator } from '../language/translator.ts'
