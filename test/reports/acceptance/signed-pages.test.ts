@@ -211,7 +211,7 @@ describe('the files', () => {
 })
 
 test.each([
-  [true, 'Outage duration (Not checked)'],
+  [true, 'Outage duration (no limit set)'],
   [false, 'Outage duration'],
 ])('an outage without a limit (%s) is listed as "%s"', async (sparse, listed) => {
   const passed = { ...splitBrain, check: 'outage-shorter-than-bound', scenario: 'ssm/cut', verdict: 'pass' }
