@@ -72,7 +72,8 @@ function announcement(
   limit: AppliedLimit,
 ): Announcement & { seen?: string; afterLimit?: boolean } {
   const { readings } = vipClaimsOf(view)
-  const slackMs = recordLagMs + clockSkew(view)
+  const skewMs = clockSkew(view)
+  const slackMs = recordLagMs + skewMs
   const began = faultsOf(view).findLast(fault => fault.began <= to.first.t)?.began
   const limitEnds = (began ?? 0) + limit.limit
   const due = { by: Math.max(limitEnds, to.first.end + atOnceMs), from: began ?? to.first.t, limit }
@@ -87,9 +88,7 @@ function announcement(
   // The old owner's frames are valid again from when it may have retaken the VIP: after the last sample that shows it
   // had not. On a busy host that can be several periods before the first sample that shows it had.
   const own = Math.min(until, next?.to.notYet?.t ?? until) - slackMs
-  const stale = readings.filter(
-    ({ t, value }) => t > announced + clockSkew(view) && t < own && value?.owner === from.node,
-  )
+  const stale = readings.filter(({ t, value }) => t > announced + skewMs && t < own && value?.owner === from.node)
   const rivals = stale
     .slice(0, 1)
     .map(first =>
