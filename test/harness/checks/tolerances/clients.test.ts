@@ -116,6 +116,29 @@ test.each<[tolerance: string, check: string, inside: Served, outside: Served]>([
   expect(verdictOn(check, outside).verdict).toBe('fail')
 })
 
+const stallOfPicker = (...writes: NonNullable<Served['writes']>) =>
+  verdictOn('writes-stall-shorter-than-bound', {
+    eachNode: true,
+    limits: { writeStallMs: 1000 },
+    writes: [...writes, { from: 10, to: 60, every: 2 }],
+  })
+
+test('a stall loses only the writes that chance sent to the faulted node, and only after the failover', () => {
+  expect(stallOfPicker({ from: 30, to: 31.8 })).toMatchObject({ verdict: 'pass', tolerances: ['faulted-node'] })
+  expect(stallOfPicker({ from: 30, to: 32.2 }).verdict).toBe('fail')
+  const afterPause = (seconds: number) =>
+    stallOfPicker({ from: 30, to: 30 + seconds, unsent: true }, { from: 30, to: 31 + seconds }).verdict
+  expect([1, 1.4].map(afterPause)).toEqual(['pass', 'unknown'])
+  expect(stallOfPicker({ from: 10, to: 11.4 }).verdict).toBe('unknown')
+})
+
+test("a faulted node's own outage counts if it never ends, or if the other nodes miss the limit meanwhile", () => {
+  const judged = (...requests: NonNullable<Served['requests']>) =>
+    verdictOn('outage-shorter-than-bound', recovering('hurt', ...requests)).verdict
+  expect([100, 111].map(to => judged(n1Until(to)))).toEqual(['pass', 'fail'])
+  expect([19.5, 20].map(to => judged(n1Until(65), { from: 10, to }))).toEqual(['pass', 'fail'])
+})
+
 test('the outage that continues after a slow boot has restored quorum is no second outage', () => {
   const slowBoot = (...requests: NonNullable<Served['requests']>) => {
     const view = viewOf({ faults: twoLost, requests })

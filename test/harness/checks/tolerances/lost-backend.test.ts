@@ -38,3 +38,15 @@ test('a pass names the tolerance', () => {
   const tolerant = judge([third]).filter(({ tolerances }) => tolerances?.includes('lost-backend'))
   expect(tolerant.map(({ check }) => check)).toEqual([gap, write, stall])
 })
+
+test('a stall loses only the time of the writes that went to the lost pod', () => {
+  const stallAfterPause = (seconds: number) => {
+    const writes: Served['writes'] = [
+      { from: 20, to: 20 + seconds, unsent: true },
+      { from: 20, to: 21 + seconds, refused: true },
+      { from: 10, to: 40, every: 4, refused: true },
+    ]
+    return judge([third], { limits: { writeStallMs: 1000 }, writes }).find(({ check }) => check === stall)?.verdict
+  }
+  expect([0.6, 1].map(stallAfterPause)).toEqual(['pass', 'unknown'])
+})

@@ -46,6 +46,8 @@ async function factsIn(state: keyof typeof simulator, seed: number | ''): Promis
 
 const names = [1, 2, 3].map(number => `mil-exwc${number}.video.example.com`)
 
+const inconclusive = new Set<number>()
+
 test.for([
   ['healthy', ['40049'], 'Active'],
   ['peer lost', ['20004', '20006', '40049'], 'Failed'],
@@ -63,11 +65,13 @@ test.for([
     certificates: ['Valid', 'Valid', 'Valid'],
     database: 'Active',
   })
-  let read = 0
   for (let seed = 1; seed <= 200; seed += 1) {
     const facts = await factsIn(state, seed)
     expect(usual, `seed ${seed}`).toMatchObject(facts)
-    read += Object.keys(facts).length
+    if (Object.keys(facts).length < Object.keys(usual).length) inconclusive.add(seed)
   }
-  expect(read / (200 * Object.keys(usual).length)).toBeGreaterThan(0.9)
+})
+
+test('as many of those seeds leave a fact unreadable as the benchmarks say', () => {
+  expect(inconclusive.size).toBe(30)
 })

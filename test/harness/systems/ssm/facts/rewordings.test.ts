@@ -27,6 +27,8 @@ const readers: Record<string, (rewording: Rewording) => Promise<object>> = Objec
   ...Object.keys(pages).map(name => [name, (rewording: Rewording) => pageIn(name, text => rewording.phrase(text))]),
 ])
 
+const inconclusive = new Set<number>()
+
 test.for(Object.entries(readers))('%s', async ([, read]) => {
   const plain = leavesOf(marked(await read(rewordingOf('ssm', ''))))
   expect(plain.filter(([, value]) => isUnread(value))).toEqual([])
@@ -45,7 +47,12 @@ test.for(Object.entries(readers))('%s', async ([, read]) => {
     }),
   )
   expect(found.filter(({ wrong }) => wrong.length > 0)).toEqual([])
+  for (const { seed, unread } of found) if (unread.length > 0) inconclusive.add(seed)
   // Only other words may cost a fact.
   const hasOtherWords = (kinds: string[]): boolean => kinds.some(kind => kind.startsWith('other '))
   expect(found.filter(({ kinds, unread }) => unread.length > 0 && !hasOtherWords(kinds))).toEqual([])
+})
+
+test('as many of those seeds leave a fact unreadable as the benchmarks say', () => {
+  expect(inconclusive.size).toBe(62)
 })
