@@ -6,10 +6,11 @@ import { downMs, noticeMs, stableMs } from '../analysis/health.ts'
 
 export const lateFencing: Tolerance = {
   name: 'fencing-after-heal',
-  allows:
-    `one fencing of a node up to ${sayMs(lateFencingMs)} after the heal, unless its recovery had lasted ` +
-    `${sayMs(stableMs)}; in the first ${sayMs(noticeMs)} even then, unless the fault was a power loss`,
-  reason: 'A cluster may decide to fence a node just before the heal, or when it notices that the node is back.',
+  allows: `one fencing of a node that is still returning from its fault, up to ${sayMs(lateFencingMs)} after the heal`,
+  reason:
+    'A cluster may decide to fence a node just before the heal, or when it notices that the node is back. ' +
+    `A node has returned once its recovery has lasted ${sayMs(stableMs)}. One that never lost power can look ` +
+    `healthy before the cluster has noticed it, so it counts as returning for at least ${sayMs(noticeMs)}.`,
 }
 
 export const restartToRejoin: Tolerance = {
