@@ -1,4 +1,4 @@
-// One case of each kind in six public HA test plans can be planned. docs/internals/benchmarks.md has the count.
+// One case of each kind in six public HA test plans can be planned. public-plans/README.md has the count.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -52,7 +52,7 @@ test.for(plans)('every case of %s is planned, and none is skipped', async ([plan
   for (const id of Object.keys(kinds)) expect(stdout).toContain(`${id}: `)
 })
 
-test('the manual states their sum', () => {
+test('the README states their sum', () => {
   const sum = plans.flatMap(([, , kinds]) => Object.values(kinds)).reduce((a, b) => a + b)
-  expect(readFileSync('docs/internals/benchmarks.md', 'utf8')).toContain(`${sum} of 76`)
+  expect(readFileSync(join(import.meta.dirname, 'public-plans/README.md'), 'utf8')).toContain(`${sum} of 76`)
 })
