@@ -548,8 +548,8 @@ function outagesOf(run: JudgedRun, faults: FaultReport[], rows: Row[]): OutageRe
       title:
         [fault, ...simultaneous].map(({ title }) => title).join(' + ') +
         (outage.service === undefined ? '' : ` (${outage.service})`),
-      ...(outage.others && {
-        others: outage.others.map(one => ({ ...one, seenBy: called.get(one.seenBy) ?? one.seenBy })),
+      ...(outage.further && {
+        further: outage.further.map(one => ({ ...one, seenBy: called.get(one.seenBy) ?? one.seenBy })),
       }),
       boundMs: outage.boundMs,
       sightings: observations.map(named),

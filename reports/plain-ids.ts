@@ -1,6 +1,5 @@
 // Shows plain ids for what a run has stored: in its sentences, and beside the ids in JSON.
 import { displayId, plainIdsOf } from '../harness/history/stored-ids.ts'
-import { listedOutages } from './run-file.ts'
 
 const plainIds = { ...plainIdsOf('scenario'), ...plainIdsOf('check'), ...plainIdsOf('tolerance') }
 const faults = Object.keys(plainIdsOf('fault'))
@@ -42,13 +41,9 @@ export function plainRunName(name: string): string {
   )
 }
 
-/**
- * Indented JSON, in which each record of a scenario, check, fault or tolerance also has its `displayId`, and
- * `outages` is one list of them all.
- */
+/** Indented JSON, in which each record of a scenario, check, fault or tolerance also has its `displayId`. */
 export function jsonText(value: unknown): string {
-  const withDisplayId = (key: string, part: unknown): unknown => {
-    if (key === 'outages' && Array.isArray(part)) return listedOutages(part)
+  const withDisplayId = (_: string, part: unknown): unknown => {
     const plain = displayIdOf(Object(part) as Record<string, unknown>)
     return plain === undefined ? part : { ...(part as object), displayId: plain }
   }

@@ -26,13 +26,12 @@ export interface InScenario {
   limitOfPreset?: true
   /** why the scenario expects this outage to last until the heal */
   exempt?: string
-  /** the further outages of the same fault. JSON lists them at the end of `outages` instead, as `additional` */
-  others?: OtherOutage[]
+  /** the other outages of the same fault */
+  further?: OtherOutage[]
 }
 
 /** An outage besides the longest one of its fault. */
-export interface OtherOutage extends Measured, Omit<InScenario, 'others'> {
-  additional: true
+export interface OtherOutage extends Measured, Omit<InScenario, 'further'> {
   /** no check objects to it */
   tolerated: boolean
 }
@@ -150,26 +149,11 @@ export function readRun(runDir: string, file = 'run.json'): RunFile {
   const run = parsed(path) as Partial<RunFile> | null
   if (!Array.isArray(run?.scenarios) || !Array.isArray(run.outages))
     throw new SyntaxError(`${path} is not the result of a run: it lacks the list of scenarios or of outages`)
-  return { ...(run as RunFile), outages: nestedOutages(run.outages) }
+  return run as RunFile
 }
 
-/** As JSON has them: each fault's figure, and then all the others. */
-export function listedOutages(outages: Pick<InScenario, 'others'>[]): object[] {
-  return [...outages.map(({ others: _, ...longest }) => longest), ...otherOutagesIn(outages)]
-}
-
-export function otherOutagesIn(outages: Pick<InScenario, 'others'>[]): OtherOutage[] {
-  return outages.flatMap(({ others = [] }) => others)
-}
-
-/** Attaches each additional outage to its fault's, so that no figure of a failover takes it in. */
-export function nestedOutages<T extends RecordedOutage>(listed: (T | OtherOutage)[]): T[] {
-  const isOther = (one: T | OtherOutage): one is OtherOutage => Object(one).additional === true
-  const all = listed.filter(isOther)
-  if (all.length === 0) return listed as T[]
-  const longest = listed.filter((one): one is T => !isOther(one))
-  const byOwner = Map.groupBy(all, other => longest.find(one => one.id === other.id && one.scenario === other.scenario))
-  return longest.map(one => (byOwner.has(one) ? { ...one, others: byOwner.get(one) } : one))
+export function otherOutagesIn(outages: Pick<InScenario, 'further'>[]): OtherOutage[] {
+  return outages.flatMap(({ further = [] }) => further)
 }
 
 /** What a scenario adds to the verdict of its run. */

@@ -72,7 +72,7 @@ function faultTable({ faults, outages, to }: ScenarioReport, { t, translate }: R
       const shared = outages.find(({ alsoFaults }) => alsoFaults?.includes(fault.id))
       const together = faults.findIndex(({ id }) => id === shared?.id)
       return html`<tr><td>${index + 1}. ${translate(fault.title)}${!fault.phases['proven-healed'] && html`<small><b>${t('not-proven-to-be-undone')}</b></small>`}</td><td>${requested || proven ? sayMoment((requested ?? proven)?.t ?? 0) : '–'}</td><td>${inEffect(fault)}</td>
-<td>${together >= 0 ? t('see-begun-at-same-time', { number: together + 1 }) : outage ? html`<b>${outage.ms === 0 ? t('none-seen') : precise(outage.ms)}</b> ± ${translate(withStart(precise(outage.errorMs), outage))}${outageBar(outage, longest)}${outage.breakdown && html`<small>${outage.breakdown}</small>`}${outage.others?.map(one => html`<small>${translate(sayFurtherOutage(one))}</small>`)}` : t('not-measured')}</td>
+<td>${together >= 0 ? t('see-begun-at-same-time', { number: together + 1 }) : outage ? html`<b>${outage.ms === 0 ? t('none-seen') : precise(outage.ms)}</b> ± ${translate(withStart(precise(outage.errorMs), outage))}${outageBar(outage, longest)}${outage.breakdown && html`<small>${outage.breakdown}</small>`}${outage.further?.map(one => html`<small>${translate(sayFurtherOutage(one))}</small>`)}` : t('not-measured')}</td>
 <td>${outage?.boundMs === undefined ? (outage?.unbounded ? t('no-limit-stated') : '–') : html`${sayMs(outage.boundMs)}${outage.ms > outage.boundMs && html` ${sign('fail', t('too-long'))}`}`}</td></tr>`
     }),
   )

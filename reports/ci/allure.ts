@@ -160,7 +160,9 @@ function descriptionOf({ scenario, planCase }: Counting): string {
       outage =>
         `Outage after ${outage.title}: ${sayOutage(outage.ms, outage.errorMs)}${sayCounted(outage)}${outage.boundMs === undefined ? '' : `, limit ${sayMs(outage.boundMs)}`}${outage.breakdown && ` (${outage.breakdown})`}`,
     ),
-    ...outages.flatMap(({ others = [], title }) => others.map(one => `Further outage: ${sayOtherOutage(one, title)}`)),
+    ...outages.flatMap(({ further = [], title }) =>
+      further.map(one => `Further outage: ${sayOtherOutage(one, title)}`),
+    ),
     ...made
       .filter(tally => triedIn(tally) > 0)
       .map(

@@ -56,7 +56,7 @@ function suite({ report, scenario, planCase, cases }: Counting & { cases: Case[]
     ),
     ...Object.fromEntries(
       scenario.outages
-        .flatMap(({ others = [], title }) => others.map(one => sayOtherOutage(one, title)))
+        .flatMap(({ further = [], title }) => further.map(one => sayOtherOutage(one, title)))
         .map((text, number) => [`further-outage.${number + 1}`, text]),
     ),
   }

@@ -104,7 +104,7 @@ function faultPart(fault: FaultReport, { faults, outages }: ScenarioReport, fail
   const outage = outages.find(({ id }) => id === fault.id)
   const shared = outages.some(({ alsoFaults }) => alsoFaults?.includes(fault.id))
   return html`<div class="fault"><div><b>${fault.title}</b><p>${told} ${firstOfItsKind && html`<span class="muted">${withCode(fault.what)}</span>`}</p></div>
-${outage ? outagePart(outage) : html`<p class="muted">${shared ? 'Injected together with another fault, whose outage it shares.' : 'No outage was measured.'}</p>`}${outage?.others?.map(one => html`<p>Further outage at ${sayMoment(one.from)}: ${sayOtherOutage(one)}</p>`)}
+${outage ? outagePart(outage) : html`<p class="muted">${shared ? 'Injected together with another fault, whose outage it shares.' : 'No outage was measured.'}</p>`}${outage?.further?.map(one => html`<p>Further outage at ${sayMoment(one.from)}: ${sayOtherOutage(one)}</p>`)}
 ${failover}
 <details><summary>Evidence</summary><div class="scroll"><table class="stack">
 <thead><tr><th>State</th><th class="number">At</th><th>Confirmed by</th></tr></thead><tbody>

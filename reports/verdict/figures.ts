@@ -3,7 +3,7 @@ import type { Convergence, Outage } from '../../harness/check.ts'
 import type { ScenarioHead } from '../../harness/history/frames.ts'
 import type { Tally } from '../../harness/presentation.ts'
 import { nobodyStates, setByPreset } from '../../harness/scenario/scenario.ts'
-import { nestedOutages, type InScenario, type OtherOutage } from '../run-file.ts'
+import type { InScenario, OtherOutage } from '../run-file.ts'
 import { precise } from '../say.ts'
 import type { ObservedScenario } from './observed.ts'
 import type { CheckVerdict } from './recorded.ts'
@@ -29,16 +29,14 @@ export function figuresOf(views: ObservedScenario[], verdicts: CheckVerdict[] = 
     where: view.scenario === undefined ? {} : { scenario: view.scenario },
   }))
   return {
-    outages: measured.flatMap(({ outages = [], otherOutages = [], where, view }) =>
-      nestedOutages<Outage & InScenario>([
-        ...outages.map(one => ({
-          ...where,
-          ...one,
-          ...((one.endedByHeal && exemptionOf(view.begin)) ?? limitOf(one, view)),
-        })),
-        ...otherOutages.map(one => ({ ...where, ...judgedOther(one, view, verdicts) })),
-      ]),
-    ),
+    outages: measured.flatMap(({ outages = [], otherOutages = [], where, view }) => {
+      const byOwner = Map.groupBy(otherOutages, other => outages.find(({ id }) => id === other.id))
+      return outages.map(one => {
+        const further = byOwner.get(one)?.map(other => ({ ...where, ...judgedOther(other, view, verdicts) }))
+        const limit = (one.endedByHeal && exemptionOf(view.begin)) ?? limitOf(one, view)
+        return { ...where, ...one, ...limit, ...(further && { further }) }
+      })
+    }),
     sightings: measured.flatMap(({ sightings = [], where }) => sightings.map(one => ({ ...where, ...one }))),
     convergences: measured.flatMap(({ convergences = [], where }) => convergences.map(one => ({ ...where, ...one }))),
     ...madeInAll(measured.flatMap(({ made = [] }) => made)),
@@ -68,7 +66,7 @@ function judgedOther(outage: Outage, view: ScenarioHead, verdicts: CheckVerdict[
   const { ownLimit: _, ...gap } = { ...outage, limitName: 'recoveryGapMs' }
   const isGap = afterHeal && limitOf(gap, view).boundMs !== undefined && (isNamed || isWithin(gap))
   const limited = isGap ? gap : outage
-  return { ...limited, ...limitOf(limited, view), additional: true, tolerated: !isNamed && isWithin(limited) }
+  return { ...limited, ...limitOf(limited, view), tolerated: !isNamed && isWithin(limited) }
 }
 
 /** Set if the scenario expects an outage until the heal, to which no limit applies. */

@@ -4,7 +4,7 @@ import type { Outage } from '../../../harness/check.ts'
 import { otherOutagesOf } from '../../../harness/checks/analysis/other-outages.ts'
 import { prometheusText } from '../../../reports/ci/metrics.ts'
 import { jsonText } from '../../../reports/plain-ids.ts'
-import { nestedOutages, type RunFile } from '../../../reports/run-file.ts'
+import type { RunFile } from '../../../reports/run-file.ts'
 import { figureLines } from '../../../reports/terminal/figure-lines.ts'
 import { figuresOf } from '../../../reports/verdict/figures.ts'
 import type { ObservedScenario } from '../../../reports/verdict/observed.ts'
@@ -41,11 +41,10 @@ test('the console, run.json and the metrics have a tolerated outage beside the f
     'further outage: 10.00 s ± 100 ms after the heal of power-off on a (tolerated, recoveryGap limit 15 s)',
   ])
   const { outages } = JSON.parse(jsonText(result)) as RunFile
+  // Scripts count on one entry for each fault.
   expect(outages).toMatchObject([
-    { ms: 12_000, boundMs: 30_000 },
-    { ms: 10_000, boundMs: 15_000, additional: true, tolerated: true },
+    { ms: 12_000, boundMs: 30_000, further: [{ ms: 10_000, boundMs: 15_000, tolerated: true }] },
   ])
-  expect(nestedOutages(outages)).toMatchObject(result.outages)
   expect(
     prometheusText(result, 'lab').match(/^haywire_\w*outage_seconds|(?<=^haywire_\w*outage_seconds.* ).*/gm),
   ).toEqual(['haywire_outage_seconds', '12', 'haywire_further_outage_seconds', '10'])
@@ -54,5 +53,5 @@ test('the console, run.json and the metrics have a tolerated outage beside the f
 test('an outage that a check names is not called tolerated', () => {
   const view = { scenario: 'any', bounds: { ...bounds, recoveryGapMs: 5000 }, measures } as unknown as ObservedScenario
   const verdict = { scenario: 'any', verdict: 'fail', at: [40_000, 50_000] } as CheckVerdict
-  expect(figuresOf([view], [verdict]).outages[0]?.others).toMatchObject([{ tolerated: false, boundMs: 5000 }])
+  expect(figuresOf([view], [verdict]).outages[0]?.further).toMatchObject([{ tolerated: false, boundMs: 5000 }])
 })
