@@ -10,7 +10,7 @@ import { ExitError, exitCodes } from '../exit.ts'
 import { sayNoTime, waitsForOthers } from '../scenario/within-budget.ts'
 import type { Part } from './run-parts.ts'
 import { limited } from '../../harness/time/deadline.ts'
-import { count } from '../../reports/say.ts'
+import { count, sayFirst } from '../../reports/say.ts'
 import { startMsOf } from '../catalogue/usual-times.ts'
 
 /** A server may have to boot before it is healed. The reports take longer the longer the histories are. */
@@ -38,27 +38,32 @@ export class Budget {
   /** for the runner */
   readonly times: NonNullable<RunContext['budget']>
   readonly #minutes: number
+  /** by scenario, how long its actions may take */
+  readonly #allowedMs: Record<string, number>
 
   static async of(parts: [Part, ...Part[]], asked: Asked): Promise<Budget> {
     const { minutes, tookMs, startedAt = performance.timeOrigin } = asked
     const expectedMs: Record<string, number> = {}
+    const allowedMs: Record<string, number> = {}
     let closingMs = 0
     for (const part of parts)
       for (const scenario of part.scenarios) {
         // Each by itself, because a scenario that would shorten its holds may be left out.
         const [ms = 0] = await expectedTimes(targetOf(part), [scenario], asked)
-        const withActionsMs = ms && ms + (await allowedMsIn(targetOf(part), scenario))
-        expectedMs[scenario.id] = ms && Math.max(withActionsMs, margin * (tookMs.get(scenario.id) ?? 0))
+        expectedMs[scenario.id] = ms && Math.max(ms, margin * (tookMs.get(scenario.id) ?? 0))
+        allowedMs[scenario.id] = ms && (await allowedMsIn(targetOf(part), scenario))
         if (scenario.onlyWith) closingMs += ms
       }
     const target = targetOf(parts[0])
     const bootsFast = target.twin || target.simulator || target.kubernetes || hasContainers(target)
     const healMs = bootsFast ? usualMs.healOfContainers : usualMs.healOfServers
     const reportsMs = usualMs.reports + reportsShare * tookMs.values().reduce((sum, ms) => sum + ms, minutes * 60_000)
-    return new Budget(minutes, { stopAt: startedAt + minutes * 60_000 - healMs - reportsMs - closingMs, expectedMs })
+    const stopAt = startedAt + minutes * 60_000 - healMs - reportsMs - closingMs
+    return new Budget(minutes, { stopAt, expectedMs }, allowedMs)
   }
 
-  private constructor(minutes: number, times: Budget['times']) {
+  private constructor(minutes: number, times: Budget['times'], allowedMs: Record<string, number>) {
+    this.#allowedMs = allowedMs
     this.#minutes = minutes
     this.times = times
   }
@@ -67,21 +72,24 @@ export class Budget {
     return Math.floor(this.times.stopAt - Date.now())
   }
 
-  /** Says how many scenarios should fit, one after the other. */
+  /** Says how many scenarios should fit, one after the other, and whose actions may outlast the budget. */
   forecast(parts: Part[]): string {
     let leftMs = this.leftMs
+    const risky: string[] = []
     const fitting = parts.flatMap(part => {
       let [setupMs, hasPostponed] = [startMsOf(targetOf(part)), false]
       return this.#timed(part).filter(scenario => {
         const ms = setupMs + this.#msOf(scenario)
         const fits = ms <= leftMs && !(hasPostponed && waitsForOthers(scenario, targetOf(part)))
         if (fits) [leftMs, setupMs] = [leftMs - ms, 0]
+        if (fits && (this.#allowedMs[scenario.id] ?? 0) > leftMs) risky.push(displayId('scenario', scenario.id))
         hasPostponed ||= !fits
         return fits
       })
     })
     const all = parts.flatMap(part => this.#timed(part))
-    return `--budget ${this.#minutes}min should be enough for ${fitting.length} of ${count(all.length, 'scenario')}`
+    const unless = risky.length > 0 ? `, unless the actions of ${sayFirst(risky)} use their whole \`timeout\`` : ''
+    return `--budget ${this.#minutes}min should be enough for ${fitting.length} of ${count(all.length, 'scenario')}${unless}`
   }
 
   /** Puts the parts first in which something fits. Throws ExitError 2 if there is none. */
@@ -137,7 +145,7 @@ export class Budget {
   }
 }
 
-/** An action is never stopped, so the budget must have room for all the time that its `timeout` allows. */
+/** An action is never stopped. But its `timeout` is no estimate: most actions end long before it. */
 async function allowedMsIn(target: Target, scenario: CatalogueEntry): Promise<number> {
   const events = await eventsOf(target, scenario).catch(() => [])
   return events.reduce((sum, event) => sum + (event.does === 'expect' ? (event.allowedMs ?? 0) : 0), 0)

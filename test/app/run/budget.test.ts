@@ -34,18 +34,20 @@ test('a cluster that does not start in time is given up', async () => {
   await expect(spent.starting([], aborted, new AbortController().signal)).rejects.toThrow('the time budget ran out')
 })
 
-async function expectedMinutes(step: string): Promise<number> {
-  const cases = await loadTestPlan(caseWith(`${step}; check: status`), lab)
-  const part: Part = { target: { ...target, described: lab }, wanted: [], scenarios: cases }
-  const { times } = await Budget.of([part], { minutes: 60, tookMs: new Map() })
-  return Math.round((times.expectedMs['case/1'] ?? 0) / 60_000)
-}
-
 test.for([
   ['do: { command: ./resync, timeout: 10min }', 10],
   ['do: { command: ./resync, timeout: 10min }, on: all', 30],
   ['do: { command: ./resync, timeout: 10min }, undo: { command: ./revert, timeout: 5min }', 15],
   ['do: { page: "http://192.0.2.10/", steps: [{ click: Resync }], expect: Done, timeout: 10min }', 10],
-] as const)('the time of `%s` counts as %i min', async ([step, minutes]) => {
-  expect((await expectedMinutes(step)) - (await expectedMinutes('do: ./resync'))).toBe(minutes)
+] as const)('`%s` fits in %i min, with a warning', async ([step, minutes]) => {
+  const cases = await loadTestPlan(caseWith(`${step}; check: status`), lab)
+  const plan: [Part] = [{ target: { ...target, described: lab }, wanted: [], scenarios: cases }]
+  const forecastFor = async (minutes: number): Promise<string> => {
+    const budget = await Budget.of(plan, { minutes, tookMs: new Map(), startedAt: Date.now() })
+    return budget.forecast(budget.ordered(plan))
+  }
+  expect(await forecastFor(minutes)).toBe(
+    `--budget ${minutes}min should be enough for 1 of 1 scenario, unless the actions of case/1 use their whole \`timeout\``,
+  )
+  expect(await forecastFor(minutes + 10)).toBe(`--budget ${minutes + 10}min should be enough for 1 of 1 scenario`)
 })
