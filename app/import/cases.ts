@@ -1,16 +1,17 @@
 // Makes the cases of a plan from a document's entries, and names all that it leaves out or has to supply.
 import { oneLine } from '../../reports/redact.ts'
 import type { Case } from '../catalogue/test-plan/schema.ts'
-import { isStepNumber } from './columns.ts'
+import { isStepNumber, type Column } from './columns.ts'
 import type { CaseEntries, Entry, Reading } from './entries.ts'
-import { fields } from './headings.ts'
+import { fields, isHeading } from './headings.ts'
 import type { Ledger } from './ledger.ts'
 import { stepsOf, textIn } from './steps.ts'
 import { NotImportable, quoted, textOf, type Cell, type Note, type Row } from './table.ts'
 
-export function casesOf(found: CaseEntries[], { note, ledger }: Reading): Case[] {
+export function casesOf(found: CaseEntries[], { note, ledger, unused }: Reading): Case[] {
   const ids = new Ids(
     found.map(([first]) => first),
+    unused,
     note,
   )
   return found.flatMap((entries, index) => {
@@ -98,12 +99,15 @@ class Ids {
   /** in lower case */
   readonly #own: Set<string>
   readonly #given = new Set<string>()
+  /** of the numbers that the cases get if none has an id */
+  readonly #prefix: string
   readonly #note: Note
 
   /** Takes the first entry of each case, including those that are left out. */
-  constructor(entries: Entry[], note: Note) {
+  constructor(entries: Entry[], unused: Column[], note: Note) {
     this.#written = entries.map(({ id }) => oneLine(textOf(id) || (id?.[0]?.removed ?? '')))
     this.#own = new Set(this.#written.map(id => id.toLowerCase()))
+    this.#prefix = mayNumberOtherwise(unused, entries.length) ? 'no-id-' : ''
     this.#note = note
   }
 
@@ -121,9 +125,12 @@ class Ids {
 
   #meant(index: number, place: string): string {
     const id = this.#written[index]
+    if (!id && this.#own.size === 1) {
+      this.#note(`No ids were found, so the cases are numbered from ${this.#prefix}1`)
+      return `${this.#prefix}${index + 1}`
+    }
     if (!id) {
-      if (this.#own.size === 1) this.#note('No ids were found, so the cases are numbered from no-id-1')
-      else this.#note('Cases without an id got one', `${place} is no-id-${index + 1}`)
+      this.#note('Cases without an id got one', `${place} is no-id-${index + 1}`)
       return `no-id-${index + 1}`
     }
     const [, section, number] = /^(\d+[.,])(\d+)$/.exec(id) ?? []
@@ -137,4 +144,20 @@ class Ids {
     this.#note('Ids got back the 0 that a spreadsheet drops from a number', `${place} is ${id}0, not ${id}`)
     return `${id}0`
   }
+}
+
+/** Whether a column with an unknown heading may hold ids, of which one is the position of another case. */
+function mayNumberOtherwise(unused: Column[], cases: number): boolean {
+  const unknown = unused.filter(({ heading }) => !isHeading(heading))
+  return Map.groupBy(unknown, ({ heading }) => heading)
+    .values()
+    .some(columns => {
+      // Each step may repeat the id of its case.
+      const ids = [...new Set(columns.flatMap(({ values }) => values))].map(Number)
+      return (
+        ids.length === cases &&
+        ids.every(Number.isInteger) &&
+        ids.some((id, at) => id > 0 && id <= cases && id !== at + 1)
+      )
+    })
 }

@@ -25,6 +25,8 @@ export interface Reading {
   ledger: Ledger
   /** collects the columns that were used, such as `steps = D "Action"` */
   used: Set<string>
+  /** collects the columns that have values, but were not used */
+  unused: Column[]
 }
 
 export const unusedColumns = 'Columns that were not used (see --column)'
@@ -67,12 +69,14 @@ export function entriesBelow(
   }
 }
 
-export function chosenAmong(all: Column[], place: string, { columns, note, used }: Reading): Choice {
+export function chosenAmong(all: Column[], place: string, { columns, note, used, unused }: Reading): Choice {
   const choice = columns.choose(all, place)
   for (const column of all) {
     const { meaning } = choice.get(column) ?? {}
     if (meaning && meaning !== 'number') used.add(`${meaning} = ${sayColumn(column)}`)
-    if (!meaning && column.values.length > 0) note(unusedColumns, sayColumn(column))
+    if (meaning || column.values.length === 0) continue
+    note(unusedColumns, sayColumn(column))
+    unused.push(column)
   }
   return choice
 }

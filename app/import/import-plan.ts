@@ -38,7 +38,7 @@ export async function importPlan(
   })
   const ledger = new Ledger()
   const tables = chosenTables(all, table, ledger)
-  const reading = { columns: new Columns(column), note, ledger, used: new Set<string>() }
+  const reading = { columns: new Columns(column), note, ledger, used: new Set<string>(), unused: [] }
   const { title = parse(path).name, cases: found } = casesIn(tables, reading)
   const [missing] = reading.columns.missing
   if (found.length === 0 && reading.used.size > 0 && column.length === 0)

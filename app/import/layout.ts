@@ -158,7 +158,7 @@ class Layout {
         rows.filter(row => !isHeading(row)),
         reading,
       )
-    const trial = entriesOf(steps, { columns, ledger, note: () => undefined, used: new Set() })
+    const trial = entriesOf(steps, { columns, ledger, note: () => undefined, used: new Set(), unused: [] })
     const isOneCase = this.#isOneCase(trial.choice, header)
     const rows = isOneCase ? steps : upTo(row => headers.has(row) && !repeats(row))
     const { entries, choice, unused } = entriesOf(rows, this.#reading)

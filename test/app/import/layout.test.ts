@@ -139,7 +139,7 @@ test.for<[string, string[], string[]]>([
   [
     'a row without steps is a case if it has the details of one, and otherwise a section',
     ['Title,Steps,Expected,Priority,Notes', 'Power', 'Loss,Stop,Down,1', 'Same licence,,,2', 'Network,,,,later'],
-    ['no-id-1 | Loss | Stop => Down', 'no-id-2 | Same licence | Same licence?'],
+    ['1 | Loss | Stop => Down', '2 | Same licence | Same licence?'],
   ],
   [
     'a caption starts a form',
@@ -152,12 +152,12 @@ test.for<[string, string[], string[]]>([
       'Steps,Pull',
       'Expected,Alarm',
     ],
-    ['no-id-1 | Scenario 1 | given Both run | Stop => Down', 'no-id-2 | Scenario 2 Cut | Pull => Alarm'],
+    ['1 | Scenario 1 | given Both run | Stop => Down', '2 | Scenario 2 Cut | Pull => Alarm'],
   ],
   [
     'a caption needs no number, and a subheading is none',
     ['Acceptance', 'Loss', 'Preconditions,Up', 'Execution', 'Steps,Stop', ',Wait', 'Cut', 'Steps,Pull'],
-    ['no-id-1 | Loss | given Up | Stop\nWait?', 'no-id-2 | Cut | Pull?'],
+    ['1 | Loss | given Up | Stop\nWait?', '2 | Cut | Pull?'],
   ],
   [
     'a caption with an id starts a list of steps',
@@ -167,7 +167,17 @@ test.for<[string, string[], string[]]>([
   [
     'a form without a name ends where it starts over',
     ['Preconditions,Up', 'Steps,Stop', 'Preconditions,Down', 'Steps,Start'],
-    ['no-id-1 | Stop | given Up | Stop?', 'no-id-2 | Start | given Down | Start?'],
+    ['1 | Stop | given Up | Stop?', '2 | Start | given Down | Start?'],
+  ],
+  [
+    'numbers that may be ids are not given to other cases',
+    ['Ticket,Title,Steps,Expected', '2,A,a,x', '1,B,b,x'],
+    ['no-id-1 | A | a => x', 'no-id-2 | B | b => x'],
+  ],
+  [
+    'cases without ids are numbered from 1 beside other numbers',
+    ['Line,Ticket,Title,Steps,Expected,Priority', '1,70,A,a,x,2', '2,30,B,b,x,1'],
+    ['1 | A | a => x', '2 | B | b => x'],
   ],
   [
     'an id that Haywire makes is none that the document has further down',

@@ -186,7 +186,7 @@ export const samples: Sample[] = [
         '1. <ul><li>Down</li></ul>\n2. ',
       ],
     ],
-    cases: ['no-id-1 | Loss | 1. Log in\n2. Stop => • Down | Start | No loss?'],
+    cases: ['1 | Loss | 1. Log in\n2. Stop => • Down | Start | No loss?'],
   },
   {
     name: 'TestRail, with a row for each step',
