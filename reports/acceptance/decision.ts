@@ -11,6 +11,7 @@ import { planResultsOf, type PlanResults } from '../test-plan/results.ts'
 import { isIn } from '../verdict/replaced.ts'
 import { requirementResults, type RequirementResult } from '../verdict/requirements.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
+import { sayMadeIn, whyItRemains } from '../verdict/remaining-changes.ts'
 import {
   combinedScope,
   countedScope,
@@ -119,6 +120,7 @@ export function acceptanceDecisionOf(
     ...tested.flatMap(testedAgain),
     ...runs.flatMap(run => damageOf(run, isRetested(run, tested, runs))),
     ...runs.flatMap(endedOtherwise),
+    ...runs.flatMap(withheldUndos),
     ...leftOut(scope, runs),
     ...unique(runs.flatMap(({ report }) => report.planted)).map(({ name, what }): DecisionReason => ({
       kind: 'planted',
@@ -322,6 +324,7 @@ const fromGravest = [
   'not proven',
   'expected failure',
   'reservation',
+  'withheld undo',
   'known weakness',
   'product error',
   'unexplained attempt',
@@ -339,6 +342,13 @@ const fromGravest = [
 
 function gravity({ kind, severity }: DecisionReason): number {
   return fromGravest.indexOf(kind) + (severity ? severities.indexOf(severity) / 10 : 0)
+}
+
+/** The cluster may still have such a change, although every step has passed. */
+function withheldUndos({ judged: { remainingChanges = [] } }: AcceptanceRun): DecisionReason[] {
+  return remainingChanges.flatMap((change): DecisionReason[] =>
+    change.withheld ? [{ kind: 'withheld undo', about: sayMadeIn(change), why: whyItRemains[change.why] }] : [],
+  )
 }
 
 /** An attempt that did not pass and was replaced by an agreed retest is still listed on the first page. */

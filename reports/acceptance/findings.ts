@@ -23,6 +23,7 @@ export const findingLabels: Record<DecisionReason['kind'], AcceptancePhrase> = {
   planted: 'defect-planted-on-purpose',
   'taken out': 'check-taken-out-on-purpose',
   'expected failure': 'expected-failure',
+  'withheld undo': 'withheld-undo',
   'known weakness': 'known-weakness',
   flaky: 'flaky',
   reservation: 'reservation',

@@ -137,6 +137,7 @@ const english = {
   'earlier-error': 'Error in an earlier attempt',
   'dropped-case': 'Dropped after testing had begun',
   'edited-case': 'Passed after an edit',
+  'withheld-undo': 'A change may remain',
   'other-version': 'Tested on another version',
   'out-of-scope': 'Out of scope, and not checked:',
   'checks-out-of-scope': 'The test plan does not ask for these checks, and the test setup cannot run them: {checks}.',

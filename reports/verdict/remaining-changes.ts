@@ -15,6 +15,8 @@ export interface RemainingChange {
   undo?: string
   /** its scenario failed or ended early, so the step that would reverse it may not have run */
   notPassed?: true
+  /** its step passed, and only the words of the answer kept the undo from running */
+  withheld?: true
 }
 
 export const remainingTitle = message('case.remaining-changes', 'Changes that were not undone')
@@ -52,6 +54,7 @@ export function remainingChangesIn(outline: Outline): RemainingChange[] {
       why: byPerson ? 'task' : undo === undefined ? withoutUndo : withUndo,
       ...(undo !== undefined && { undo }),
       ...(!passed.has(scenario) && { notPassed: true as const }),
+      ...(end?.change?.withheld && { withheld: true as const }),
     }
   })
 }

@@ -71,6 +71,10 @@ export const stepEvent = z
           .literal(true)
           .optional()
           .describe('The step may not have made it, so the undo runs only if a proof later says otherwise.'),
+        withheld: z
+          .literal(true)
+          .optional()
+          .describe('The step passed, but its undo does not run, because its answer seemed to deny a change.'),
       })
       .optional()
       .describe("What the scenario's own command or task changes."),

@@ -17,7 +17,7 @@ import { sayAt, type Companion } from './companion.ts'
 import { answerByProof, asProof, untilProofSays, usualNoOf, type UsualNo } from './proof.ts'
 import type { StepChange } from './step-change.ts'
 import type { StepReader } from './step-reader.ts'
-import { acceptsError, hasMadeChange } from './undo.ts'
+import { hasMadeChange, isWithheldByWords } from './undo.ts'
 
 interface ActionParts {
   undo: Companion | undefined
@@ -104,8 +104,8 @@ export class Action {
     attempt.needsUndo = hasMadeChange(reader.source, acted)
     if (!undo || attempt.needsUndo) return reader.concluded([acted])
     change.uncertain = true
-    const isDoubtful = acted.answer && !acceptsError(reader.source, acted)
-    return reader.concluded([isDoubtful ? { ...acted, answer: null, problem: notUndone } : acted])
+    if (isWithheldByWords(reader.source, acted)) change.withheld = true
+    return reader.concluded([acted])
   }
 
   /** The lease that carries its undo. */
@@ -168,9 +168,6 @@ export const beforeAction = {
 }
 
 const alreadyThere = 'already shows the change'
-
-const notUndone =
-  'may not have made this change, so its undo does not run. Add `prove` to the step, so that its effect decides'
 
 async function proofAt({ reader, source, on }: Companion, place: Place, signal: AbortSignal): Promise<Answer> {
   const runsOn = on === 'primary' ? place.primary?.name : on?.[0]

@@ -8,15 +8,23 @@ import { isExact } from '../../../values/exact-read.ts'
 
 /** Whether an action is known to have made its change. Otherwise its undo could delete what the user had before. */
 export function hasMadeChange(source: Source, answer: Answer): boolean {
+  return answer.answer === true && !acceptsError(source, answer) && !deniesChange(source, printedIn(answer.output))
+}
+
+/** Whether only words that the step does not expect keep its undo from running. They may be about something else. */
+export function isWithheldByWords(source: Source, answer: Answer): boolean {
   if (!answer.answer || acceptsError(source, answer)) return false
-  const printed = printedIn(answer.output)
+  return deniesChange(source, printedIn(answer.output)) && !source.expect?.some(text => deniesChange(source, text))
+}
+
+function deniesChange(source: Source, text: string): boolean {
   // Most of a page is not about the action.
-  if (source.page) return !alreadyExists.test(printed)
-  return !noChange.test(printed) && !(creation.test(saySource(source)) && existed.test(printed))
+  if (source.page) return alreadyExists.test(text)
+  return noChange.test(text) || (creation.test(saySource(source)) && existed.test(text))
 }
 
 /** Whether it may have passed with an error, as a test of a refusal does. A page's status is unknown. */
-export function acceptsError(source: Source, { output }: Answer): boolean {
+function acceptsError(source: Source, { output }: Answer): boolean {
   const { exitCode = 0, acceptStatus = [], expect } = source
   const statuses = output.status === undefined ? acceptStatus : [output.status]
   const allowsFailure = exitCode === 'any' ? !expect && !isExact(source) : exitCode > 0

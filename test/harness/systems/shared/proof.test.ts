@@ -297,13 +297,12 @@ describe('on a console', () => {
     expect(received).toContain('exit')
   })
 
-  test('without a proof, an undo is marked as unproven, and a skipped one is no pass', async () => {
+  test('without a proof, an undo is marked as unproven, and a skipped one as withheld', async () => {
     const { t, ended, heal, events } = await gateway([], { 'alarms off': 'Done\nAlarms that are already raised stay' })
     const undo = { command: 'user delete monitor', expect: done }
     await t.run({ command: 'user add monitor', expect: done }, { on: 'a', undo })
-    expect(await ended(t.run({ command: 'alarms off', expect: 'Done' }, { on: 'a', undo }))).toMatch(
-      /^unknown: .*its undo does not run. Add `prove`/,
-    )
+    expect(await ended(t.run({ command: 'alarms off', expect: 'Done' }, { on: 'a', undo }))).toMatch(/^pass/)
+    expect(events().at(-1)?.change).toMatchObject({ uncertain: true, withheld: true })
     await heal()
     expect(events().at(-1)?.title).toBe('Undone afterwards, unproven: on a: user delete monitor')
     expect(unprovenUndosIn(events())[0]).toBe(
