@@ -1,5 +1,6 @@
 // Writes a remembered value into the body of a request, as the body's format demands.
 import { NotSent, useCommand, type Destination } from './not-sent.ts'
+import { endsInString, isJson } from './origin.ts'
 import { inQuery } from './url.ts'
 
 /** A value that is the whole body, or a part of one in an unknown format, stays as it is. */
@@ -13,8 +14,7 @@ export function inBody(value: string, at: Destination, contentType = ''): string
 }
 
 function inJson(value: string, at: Destination): string {
-  const isInString = at.before.replaceAll(/\\./gs, '').split('"').length % 2 === 0
-  if (isInString) return inJsonString(value, at)
+  if (endsInString(at.before)) return inJsonString(value, at)
   if (/^[\w.:+-]+$/.test(value) || isJson(`[${value}]`) || isJson(`{${value}}`)) return value
   throw new NotSent(at, 'is not JSON. If it is a text, put the placeholder in double quotes')
 }
@@ -22,18 +22,9 @@ function inJson(value: string, at: Destination): string {
 /** `extract` leaves the escapes of a JSON response in the value. But `C:\new` only looks as if it had one. */
 function inJsonString(value: string, at: Destination): string {
   if (!isJson(`"${value}"`)) return JSON.stringify(value).slice(1, -1)
-  if (at.isAction && value.replaceAll(/\\["/u]/g, '').includes('\\'))
+  if (at.isAction && !at.origin.isJsonText && value.replaceAll(/\\["/u]/g, '').includes('\\'))
     throw new NotSent(at, `has a backslash, so it may be escaped already; ${useCommand}`)
   return value
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text)
-    return true
-  } catch {
-    return false
-  }
 }
 
 /** Whole elements stay elements, and an entity that `extract` has left in the value stays one. */

@@ -1,5 +1,6 @@
 // Refuses a remembered value that cannot be written in its place without guessing.
 import type { Slot } from '../../text/variables.ts'
+import type { Origin } from './origin.ts'
 
 /** Thrown before anything is sent. Its message never has the value, which may be a secret. */
 export class NotSent extends Error {
@@ -14,6 +15,7 @@ export class NotSent extends Error {
 /** A slot, and whether its text changes something. A value with two meanings goes into a reading as it is. */
 export interface Destination extends Slot {
   isAction: boolean
+  origin: Origin
 }
 
 export const useCommand = 'to send it, encode it yourself in a `clientCommand`'

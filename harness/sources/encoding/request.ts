@@ -4,7 +4,8 @@ import { rememberedIn, type Slot } from '../../text/variables.ts'
 import type { Source } from '../keys.ts'
 import { filledIn, urlAt, type Place } from '../placeholders.ts'
 import { inBody } from './body.ts'
-import { NotSent } from './not-sent.ts'
+import { NotSent, type Destination } from './not-sent.ts'
+import { originAt } from './origin.ts'
 import { inUrl } from './url.ts'
 
 /** Throws `NotSent`. A check may change something too, if its method does. */
@@ -15,10 +16,11 @@ export function requestAt(
 ): Pick<Source, 'body' | 'headers'> & { url: string } {
   const isAction = acts || ['PUT', 'PATCH', 'DELETE'].includes(method)
   const [, type] = Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-type') ?? []
+  const at = (slot: Slot): Destination => ({ ...slot, isAction, origin: originAt(place, slot) })
   const inThisBody = (value: string, slot: Slot): string =>
-    slot.isRemembered ? inBody(value, { ...slot, isAction }, typeof type === 'string' ? type : '') : value
+    slot.isRemembered ? inBody(value, at(slot), typeof type === 'string' ? type : '') : value
   return {
-    url: urlAt(url ?? page ?? '', place, (value, slot) => inUrl(value, { ...slot, isAction })),
+    url: urlAt(url ?? page ?? '', place, (value, slot) => inUrl(value, at(slot))),
     body: typeof body === 'string' ? filledIn(body, place, inThisBody) : body,
     headers: Object.fromEntries(
       Object.entries(headers).map(([name, text]) => [

@@ -3,13 +3,17 @@ import { withVariables } from '../../text/variables.ts'
 import type { Source } from '../keys.ts'
 import type { Place } from '../placeholders.ts'
 import { NotSent, type Destination } from './not-sent.ts'
+import { originAt } from './origin.ts'
 
 /** Throws `NotSent`. The script stays as it is unless a value has a space or a wildcard. */
-export function withValuesQuoted(source: Source, { variables = {} }: Place, isAction = false): Source {
+export function withValuesQuoted(source: Source, place: Place, isAction = false): Source {
+  const { variables = {} } = place
   const key = source.command === undefined ? 'clientCommand' : 'command'
   const fragile = Object.fromEntries(Object.entries(variables).filter(([, value]) => /[*?[]|\S\s+\S/.test(value)))
   const script = withVariables(source[key] ?? '', fragile, (value, slot) =>
-    slot.isRemembered && needsQuotes(value, { ...slot, isAction }) ? `"${slot.placeholder}"` : slot.placeholder,
+    slot.isRemembered && needsQuotes(value, { ...slot, isAction, origin: originAt(place, slot) })
+      ? `"${slot.placeholder}"`
+      : slot.placeholder,
   )
   return { ...source, [key]: script }
 }
@@ -20,13 +24,17 @@ function needsQuotes(value: string, at: Destination): boolean {
   const isOwnWord = /(?:^|[\s;&|(`])$/.test(before) && /^(?:$|[\s;&|)<>`])/.test(after)
   if (!isOwnWord || !/\S\s+\S/.test(value)) return true
   const isList = /^(?:[^\s*?[]+\n)+[^\s*?[]+$|^[\d\s]+$/.test(value) || takesWords.test(before)
-  if (isList || !at.isAction) return false
+  // As one argument, `--force --all` would not be a name either.
+  if (isList || at.origin.isNodeList || value.startsWith('-') || neverSplits.test(before) || !at.isAction) return false
   const advice = `Write "$${at.name}" for one, or $(echo "$${at.name}") for several`
   throw new NotSent(at, `has a space, so it may be one argument or several. ${advice}`)
 }
 
 /** A loop, `echo`, or the start of a command. */
 const takesWords = /(?:\bfor \w+ in|\becho|\beval) [^\n;&|]*$|(?:^|[\n;&|(])\s*$/
+
+/** The word of `case`, a here-string, or a test in double brackets. */
+const neverSplits = /(?:(?:^|[\n;&|(])\s*case|<<<) +$|\[\[ [^\]\n`(]*$/
 
 /** Whether a shell splits a variable that follows this text. It does not in a here-document or a sum. */
 function isUnquoted(before: string): boolean {

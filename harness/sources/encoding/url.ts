@@ -8,6 +8,8 @@ export function inUrl(untrimmed: string, at: Destination): string {
     throw new NotSent(at, `has several lines, so it may be a list. Remember one value, or, ${useCommand}`)
   const [, origin = '', rest = ''] = /^(\w+:\/\/[^/?#]*)?(.*)$/s.exec(at.before) ?? []
   if (/\?[^#]*$/.test(rest)) return inQuery(value, at)
+  const { link = '' } = at.origin
+  if (link.startsWith('/') && rest.endsWith(link) && /\/|%[\da-f]{2}/i.test(value)) return asPath(value, at)
   // `https://vip$LINK`, `/api$LINK` and `/$LINK` leave the separators to the value.
   if (value.startsWith('/') ? !at.before.endsWith('/') || rest === '/' : rest === '/' && value.includes('/'))
     return asPath(value, at)
@@ -54,6 +56,8 @@ function requireNoDots(path: string, at: Destination): void {
 function percentEncoded(value: string, at: Destination): string {
   const mayBeEncoded = value.includes('%') && /^(?:[\w.~!*'()+,:@=-]|%[\da-f]{2})+$/i.test(value)
   if (!mayBeEncoded) return encodeURIComponent(value.toWellFormed())
-  if (at.isAction) throw new NotSent(at, `has a \`%\` and two digits, so it may be encoded already; ${useCommand}`)
+  const isFromQuery = at.origin.link?.endsWith('=') && at.before.endsWith('=')
+  if (at.isAction && !isFromQuery)
+    throw new NotSent(at, `has a \`%\` and two digits, so it may be encoded already; ${useCommand}`)
   return value
 }

@@ -19,6 +19,7 @@ import { eventually } from '../../../time/eventually.ts'
 import type { AfterChange } from '../../contract/observer.ts'
 import type { WebUi } from '../../contract/web-ui.ts'
 import { confirmed } from '../../../sources/confirmed.ts'
+import { originOf, originVariableOf, type Origin } from '../../../sources/encoding/origin.ts'
 import { tokensIn } from '../../../sources/encoding/request.ts'
 import { quotedLines } from '../../../sources/judged-lines.ts'
 import { readLimitS } from '../../../sources/output.ts'
@@ -73,6 +74,8 @@ export class Steps implements SourceSteps {
   readonly #driver: StepCluster
   readonly #parts: StepParts
   readonly #variables: Record<string, string>
+  /** by the variable of each remembered value */
+  readonly #origins: Record<string, Origin> = {}
   readonly #secrets = new Set<string>()
   readonly #remembered = new Map<Remembered, { reader: StepReader; value: Value | undefined; isToken: boolean }>()
 
@@ -128,6 +131,7 @@ export class Steps implements SourceSteps {
     const reader = this.#reader('read', confidentialIf(isToken, written), options, 'primary')
     const what = message('step.remember', 'remember {name}', { name })
     let value: Value | undefined
+    let output = ''
     await this.#expect(options.title ?? titleOn(what, reader.source.on, reader.service), reader, {
       expected: message('reason.a-value', 'a value to compare later'),
       acts: true,
@@ -137,6 +141,7 @@ export class Steps implements SourceSteps {
           const valued = answers.map(one => withValue(one, reader, null))
           const first = valued.find(({ found }) => found)
           value = first?.found
+          output = first?.output.text ?? ''
           return valued.map(one => comparedWith(one, value, { called: first?.where ?? '' }))
         }),
     })
@@ -146,6 +151,7 @@ export class Steps implements SourceSteps {
     if (value && isToken) this.#learnToken(value.text)
     else if (value && value.text !== value.lines.join('\n')) this.#secrets.add(value.text)
     this.#variables[variable] = remembered.text
+    this.#origins[variable] = originOf(remembered.text, output, reader.source, reader.target.nodes)
     this.#remembered.set(remembered, { reader, value, isToken })
     return remembered
   }
@@ -326,10 +332,14 @@ export class Steps implements SourceSteps {
     const used = Object.entries(known).filter(
       ([name]) => !name.startsWith('HAYWIRE_VALUE_') || JSON.stringify(source).includes(name),
     )
+    const origins = used.flatMap(([name]) => {
+      const origin = this.#origins[name] ?? {}
+      return Object.keys(origin).length > 0 ? [[originVariableOf(name), JSON.stringify(origin)] as const] : []
+    })
     const extract = source.extract && filledIn(source.extract, { variables: known }, RegExp.escape)
     return {
       source: withServerAndLogin({ ...source, ...(extract && { extract }) }, target, this.#parts.ui()),
-      variables: Object.fromEntries(used),
+      variables: Object.fromEntries([...used, ...origins]),
     }
   }
 
