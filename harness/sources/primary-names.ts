@@ -24,3 +24,19 @@ function itemsOf(list: string): string[] {
   // A mark, as in `a* b`, may say which of them is the primary.
   return items.every(item => /^\w[\w.:@-]*$/.test(item) && !item.endsWith(':')) ? items : []
 }
+
+/** Whether the pattern needs a further entry, as `Order: (\S+),` does. It then picks one entry on purpose. */
+export function needsSeveral(pattern: string, text: string, start: number, items: string[]): boolean {
+  const from = Math.max(0, start - mostCharacters)
+  const near = text.slice(from, start + mostCharacters)
+  const whole = new RegExp(items.map(RegExp.escape).join(String.raw`[\s,"']+`), 'g')
+  const list = near.matchAll(whole).find(({ 0: all, index }) => index + all.length > start - from)
+  if (!list || list.index > start - from + 1) return false
+  const [before, after] = [near.slice(0, list.index), near.slice(list.index + list[0].length)]
+  return !items.some(item =>
+    `${before}${item}${after}`.matchAll(new RegExp(pattern, 'dgm')).some(({ indices }) => {
+      const [first = 0, end = 0] = indices?.[1] ?? []
+      return first < before.length + item.length && end > before.length
+    }),
+  )
+}

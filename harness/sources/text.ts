@@ -2,7 +2,7 @@
 import { namesOf, type TargetNode } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { hasWords, inOneLine } from '../text/words.ts'
-import { listAround } from './primary-names.ts'
+import { listAround, needsSeveral } from './primary-names.ts'
 
 type NamedNode = Pick<TargetNode, 'name' | 'addresses' | 'pod'>
 
@@ -35,8 +35,11 @@ export function primaryIn(text: string, pattern: string, nodes: readonly TargetN
   }
   const named = [...shown.matchAll(new RegExp(pattern, 'dgm'))].flatMap(({ 1: group, indices }) => {
     if (!group) return []
-    const listed = listAround(shown, indices?.[1]?.[0] ?? 0).map(nameIn)
-    return [nameIn(group) ?? quoted(group), ...(listed.every(name => name !== undefined) ? listed : [])]
+    const start = indices?.[1]?.[0] ?? 0
+    const items = listAround(shown, start)
+    const listed = items.map(nameIn).filter(name => name !== undefined)
+    const areAll = items.length > 1 && listed.length === items.length && !needsSeveral(pattern, shown, start, items)
+    return [nameIn(group) ?? quoted(group), ...(areAll ? listed : [])]
   })
   return [...new Set(named)].sort().join(' and ') || undefined
 }

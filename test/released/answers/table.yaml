@@ -255,6 +255,14 @@ promoted:
   check: { primary: 'Promoted\W+(\S+)' }
   healthy: "* Promoted: [ fw-a ]\n* Unpromoted: [ fw-b ]"
   broken: ['* Promoted: [ fw-a fw-b ]', '* Promoted: fw-a fw-b', '* Promoted: fw-a, fw-b', '* Promoted: [ fw-b ]']
+first-of-an-order:
+  check: { primary: 'Order: ([\w-]+),' }
+  healthy: 'Order: fw-a, fw-b'
+  broken: ['Order: fw-b, fw-a']
+rest-of-the-line:
+  check: { primary: 'Promoted: \[ (\S+) .*' }
+  healthy: 'Promoted: [ fw-a ]'
+  broken: ['Promoted: [ fw-a fw-b ]']
 last-of-a-list:
   check: { primary: '(\S+) \]' }
   healthy: 'Masters: [ fw-a ]'
