@@ -1,15 +1,15 @@
 // Whole runs on a cluster with several services. Those with one node follow its health, and so cannot fail over.
 import { expect, test } from 'vitest'
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
-import { plainCase } from './case.ts'
+import { plainCase, type Case } from './case.ts'
 import { targetOf } from './rig/target.ts'
 import { simulate } from './simulate.ts'
 
 const db = { nodes: ['n1', 'n2', 'n3'], isPrimary: 'model-role', endpoints: [] }
 const onlyOn = (node: string): typeof db => ({ nodes: [node], isPrimary: 'model-health', endpoints: [] })
 
-async function run(scenario: string, services: GenericTarget['services']) {
-  const given = plainCase(scenario, { limits: { outage: 20_000, recoveryWatch: 2000 } })
+async function run(scenario: string, services: GenericTarget['services'], { limits, ...rest }: Partial<Case> = {}) {
+  const given = plainCase(scenario, { ...rest, limits: { outage: 20_000, recoveryWatch: 2000, ...limits } })
   const { onNodes, ...usual } = targetOf(given) as GenericTarget
   const target: GenericTarget = { ...usual, services, onNodes: { ...onNodes, replicatesFrom: undefined } }
   const { results, events, scope } = await simulate(given, { target })
@@ -61,4 +61,18 @@ test.each([
 ])('the loss of a standby spares the primaries %s', async (nodes, expected) => {
   const services = { db, ...Object.fromEntries(nodes.map(node => [node, onlyOn(node)])) }
   expect(await run('any/standby-power-loss', services)).toMatchObject(expected)
+})
+
+test.each([
+  [{ readGap: 10_000 }, { verdict: 'pass', why: '', hit: ['n2'] }],
+  [{}, { verdict: 'skipped', hit: [] }],
+])('if services run on every node, another primary is a standby only with a limit: %j', async (limits, expected) => {
+  const anywhere = (isPrimary: string) => ({ isPrimary, endpoints: [] })
+  const services = {
+    db: anywhere('model-role'),
+    two: anywhere('model-prefers n2'),
+    three: anywhere('model-prefers n3'),
+  }
+  // These roles fail back.
+  expect(await run('any/standby-power-loss', services, { limits, guarantees: [] })).toMatchObject(expected)
 })

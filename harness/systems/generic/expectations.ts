@@ -33,7 +33,7 @@ import { onService, serviceCalled } from './services.ts'
 import type { GenericTarget } from './target.ts'
 import { servicesOf, servicesWith } from './topology/members.ts'
 import { lacksShards, shardName } from './topology/shards.ts'
-import { noStandby, standbysOf } from './topology/standbys.ts'
+import { acceptsOtherPrimary, noStandby, standbysOf } from './topology/standbys.ts'
 import { shutDown } from '../../faults/node/shut-down.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { sayPossibleVoters } from '../../target/untested.ts'
@@ -129,7 +129,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
       : await standbysOf(target, this.#status, this.story.signal)
     const standby = others.find(({ name }) => standbys.includes(name))
     // The runner skips a scenario that needs a standby if there is none, which a dry run cannot know.
-    if (!standby && !this.story.dryRun) throw new Error(noStandby)
+    if (!standby && !this.story.dryRun && !acceptsOtherPrimary(target)) throw new Error(noStandby)
     return standby ?? others[0]
   }
 

@@ -23,6 +23,9 @@ const upgradeMs = 8000
 
 const commands: Record<string, Command> = {
   role: ({ world, node }) => status(world.cluster.isPrimary(node), world),
+  // A role that this node has while it is healthy, and the primary otherwise.
+  prefers: ({ world, world: { cluster }, node }, own) =>
+    status(cluster.isHealthy(own) === true ? node === own : cluster.isPrimary(node), world),
   health: ({ world, node }) => status(world.cluster.isHealthy(node), world),
   upstream: ({ world, node }) => ({ ...status(true, world), stdout: world.cluster.upstream(node) ?? '' }),
   stop: action(({ world, node }) => world.cluster.impose(node, 'stopped')),

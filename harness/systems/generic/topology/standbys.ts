@@ -12,7 +12,16 @@ export async function whyNoStandby(
   status: Status,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  return target.services && (await standbysOf(target, status, signal)).length === 0 ? noStandby : undefined
+  if (!target.services || acceptsOtherPrimary(target)) return undefined
+  return (await standbysOf(target, status, signal)).length === 0 ? noStandby : undefined
+}
+
+/**
+ * Whether another service's primary may stand in for a standby. It is one of the first service if all services run on
+ * every node. But its loss interrupts its own clients, so the user must have stated a limit for that.
+ */
+export function acceptsOtherPrimary({ services = {}, bounds }: GenericTarget): boolean {
+  return bounds.readGapMs !== undefined && Object.values(services).every(({ nodes }) => nodes === undefined)
 }
 
 /** A node that gives no answer is not one. Rejects if there is none, and such a node might be. */
