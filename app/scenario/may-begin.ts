@@ -131,7 +131,7 @@ export async function resultWithoutStandby(
   signal: AbortSignal,
 ): Promise<ScenarioResult | undefined> {
   if (!scenario.needs.includes('standby')) return undefined
-  const why = await opened.whyNoStandby?.(signal).catch(() => undefined)
+  const why = await opened.whyNoStandby?.(signal, scenario.destroys !== undefined).catch(() => undefined)
   return why === undefined ? undefined : notBegun(scenario, 'skipped', why)
 }
 

@@ -64,8 +64,8 @@ export interface Opened<Given> {
    * primary, or undefined if there is none.
    */
   health(signal: AbortSignal): Promise<PollResult<string | undefined>>
-  /** Why the healthy cluster has no standby with its roles as they are now, if so. */
-  whyNoStandby?(signal: AbortSignal): Promise<string | undefined>
+  /** Why the healthy cluster has no standby with its roles as they are now, if so. `deletesData`: on that node. */
+  whyNoStandby?(signal: AbortSignal, deletesData?: boolean): Promise<string | undefined>
   /** Called when the scenario ends, however it does. */
   close(): Promise<void>
 }

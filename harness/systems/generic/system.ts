@@ -78,7 +78,7 @@ export const generic = systemWith<GenericDriver, GenericTarget>({
         status,
       }),
       health: signal => healthWithReplication(cluster.access, signal, status),
-      whyNoStandby: signal => whyNoStandby(cluster.target, status, signal),
+      whyNoStandby: (signal, deletesData) => whyNoStandby(cluster.target, status, signal, deletesData),
       close: async () => undefined,
     }
   },

@@ -11,8 +11,10 @@ export async function whyNoStandby(
   target: GenericTarget,
   status: Status,
   signal: AbortSignal,
+  deletesData = false,
 ): Promise<string | undefined> {
-  if (!target.services || acceptsOtherPrimary(target)) return undefined
+  // A primary may have the only copy of its latest writes.
+  if (!target.services || (acceptsOtherPrimary(target) && !deletesData)) return undefined
   return (await standbysOf(target, status, signal)).length === 0 ? noStandby : undefined
 }
 

@@ -105,6 +105,14 @@ describe('with services on the same nodes', () => {
     expect(await whyNoStandby(target, statusWith(['a1', 'a2', 'a1']), untilEnd())).toBeUndefined()
     expect(await whyNoStandby(target, statusWith(nodes), untilEnd())).toBe(noStandby)
   })
+
+  test("another service's primary never stands in for a standby whose data is deleted", async () => {
+    const services = Object.entries(target.services ?? {}).map(([name, one]) => [name, { ...one, nodes: undefined }])
+    const anywhere = { ...target, services: Object.fromEntries(services), bounds: { readGapMs: 5000 } }
+    const everyNode = { ...anywhere, nodes: target.nodes.filter(({ name }) => nodes.includes(name)) }
+    expect(await whyNoStandby(everyNode, statusWith(nodes), untilEnd())).toBeUndefined()
+    expect(await whyNoStandby(everyNode, statusWith(nodes), untilEnd(), true)).toBe(noStandby)
+  })
 })
 
 describe('a history in which the primary of c is partitioned from 10 s to 40 s', () => {
