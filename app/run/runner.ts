@@ -69,7 +69,9 @@ async function runScenarios(contextPath: string): Promise<void> {
     maxWorkers: 1,
     isolate: false,
     // Node loads TypeScript faster than Vite transforms it.
-    experimental: { viteModuleRunner: false },
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    // Vitest tracks every later import for its watch mode, which would double the time that loading the harness takes.
+    execArgv: ['--import', import.meta.resolve(`../scenario/conduct${codeEnding}`)],
     testTimeout: 0,
     hookTimeout: 0,
     reporters: ['default', { onInit, onTestCaseResult: tellEnding }],

@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { codeEnding } from '../../harness/host/code-ending.ts'
+import { leanNode } from '../../harness/host/helper-process.ts'
 import { projectRoot } from '../project.ts'
 import type { OpenQuestion } from '../scenario/pauses.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
@@ -24,7 +25,7 @@ export function startRunner(contextPath: string, runDir: string): Runner {
   const logPath = join(runDir, 'evidence', 'runner.log')
   const log = openSync(logPath, 'a')
   // In its own process group, the runner does not get the terminal's Ctrl-C. This process asks it to heal and stop.
-  const runner = spawn(process.execPath, [join(import.meta.dirname, `runner${codeEnding}`), contextPath], {
+  const runner = spawn(process.execPath, [...leanNode, join(import.meta.dirname, `runner${codeEnding}`), contextPath], {
     cwd: projectRoot,
     detached: true,
     stdio: ['ignore', log, log, 'ipc'],

@@ -7,6 +7,12 @@ import { dirname } from 'node:path'
 import type { Readable, Writable } from 'node:stream'
 import { identityOf, type ProcessIdentity } from './process-identity.ts'
 
+/**
+ * Options for Haywire's long-lived processes. On a host with much memory, V8 otherwise lets the young generation of each
+ * thread grow to about 150 MB. Unlike most of V8's options, this one keeps the compile cache valid.
+ */
+export const leanNode = ['--max-semi-space-size=4']
+
 export interface HelperProcess {
   child: ChildProcess
   identity: ProcessIdentity
@@ -31,7 +37,7 @@ export async function startHelper(
   // Node saves compiled code only at exit, so on a first run the helper would compile the same modules again.
   flushCompileCache()
   const file = openSync(log, 'a')
-  const child = spawn(process.execPath, [program, ...words], {
+  const child = spawn(process.execPath, [...leanNode, program, ...words], {
     cwd: dirname(log),
     detached: true,
     stdio: ['pipe', 'pipe', file],

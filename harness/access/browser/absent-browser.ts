@@ -34,6 +34,7 @@ function absentPage(context: object): object {
     goto: () => Promise.resolve(null),
     waitForEvent: () => Promise.resolve({}),
     setExtraHTTPHeaders: done,
+    requestGC: done,
     evaluate: () => Promise.reject(new NotRecorded('result of a script in a page')),
     close: done,
   }

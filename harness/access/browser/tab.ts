@@ -10,6 +10,9 @@ import type { BrowserProxy } from '../../kubernetes/clients/browser-proxy.ts'
 /** How long a user waits for a page. The pages normally load in about 50 ms. */
 export const pageLimitMs = 4000
 
+/** Each page that a tab has left takes about 8 MB, and Chromium would keep dozens of them. */
+const loadsKept = 4
+
 /** A page did not load, or the wrong one did. The message is short: `timeout`, `refused` or `http 503`. */
 export class NoPage extends Error {
   override name = 'NoPage'
@@ -41,6 +44,7 @@ export class Tab {
   #hasKeptConnection = false
   /** how many requests the browser has dropped because the test host's interfaces changed */
   #drops = 0
+  #loads = 0
 
   /** Opens nothing until the first page is requested. `login` is for HTTP authentication. */
   constructor(
@@ -131,6 +135,8 @@ export class Tab {
   ): Promise<void> {
     // Changing only the fragment would not reload the page.
     if (url.includes('#')) await page.goto('about:blank', { signal })
+    this.#loads += 1
+    if (this.#loads % loadsKept === 0) void page.requestGC().catch(() => undefined)
     const load = (timeout: number): Promise<Response | null> => loadOnce(page, url, { timeout, signal })
     const response = await (once ? load(withinMs) : asLongAsItTakes(load, withinMs))
     const status = response?.status() ?? 0
