@@ -8,20 +8,25 @@ import { unpackLabelledRecording } from './demo/recording.ts'
 import { startSimulator } from './demo/simulator.ts'
 import { runArguments } from './run-arguments.ts'
 import { quiet, say, script, shown } from './stages.ts'
-import { codeOf, haywire, run, setUp } from './steps.ts'
+import { buildImages, codeOf, fixMachine, haywire, run, setUp } from './steps.ts'
 
 type Ending = { code: number; next?: string }
 
+const twin = 'ssm-twin'
 const plan = 'examples/plans/demo.yaml'
 /** The simulator has no power to switch and no network to cut. */
 const scenario = 'ssm/failover-and-failback'
 const typed = process.argv.slice(2)
 
 await script(async () => {
-  if (typed.some(word => /^--target\b/.test(word))) return asAsked([])
+  if (typed.some(word => /^--target\b/.test(word))) return asAsked([], await setUp(twin))
   const noContainers = await whyNoContainers()
   const noBrowser = await whyNoBrowser()
-  if (noContainers === undefined && noBrowser === undefined) return asAsked(['--target', 'ssm-twin'])
+  if (noContainers === undefined && noBrowser === undefined) {
+    // The engine runs, so it can build while the other packages are installed.
+    const [unfixed, unbuilt] = await Promise.all([fixMachine(twin), buildImages(twin)])
+    return asAsked(['--target', twin], unfixed || unbuilt)
+  }
   say('\nThe SSM twin needs containers and a browser, and cannot run on this machine:')
   for (const why of [noContainers, noBrowser]) if (why !== undefined) say(`  ${why}`)
   say('The demo uses the SSM simulator instead: two Node processes that imitate the product.')
@@ -29,8 +34,8 @@ await script(async () => {
   return onSimulator({ browser: noBrowser === undefined })
 })
 
-async function asAsked(target: string[]): Promise<Ending> {
-  const unfit = await setUp('ssm-twin')
+/** `unfit`: the exit code of the setup */
+async function asAsked(target: string[], unfit: number): Promise<Ending> {
   return unfit ? { code: unfit } : withReport(codeOf(await run(`the test plan ${plan}`, [plan, ...target])))
 }
 

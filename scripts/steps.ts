@@ -11,9 +11,12 @@ export const haywire = ['node', 'app/cli/main.ts']
  * are built on first use. Resolves with 0, or the exit code of the failure.
  */
 export async function setUp(...wanted: string[]): Promise<number> {
-  const targets = wanted.flatMap(name => ['--target', name])
-  const fixed = await shown('machine (haywire doctor --fix)')`${haywire} doctor --fix ${targets}`
-  return codeOf(fixed) || buildImages(...wanted)
+  return (await fixMachine(...wanted)) || buildImages(...wanted)
+}
+
+export async function fixMachine(...twins: string[]): Promise<number> {
+  const targets = twins.flatMap(name => ['--target', name])
+  return codeOf(await shown('machine (haywire doctor --fix)')`${haywire} doctor --fix ${targets}`)
 }
 
 const setUpCodes = new Map<string, number>()
