@@ -27,7 +27,8 @@ import {
 import { scenarioResultOf } from './outcome.ts'
 import { connectOwnSteps, type OwnSteps } from './own-steps.ts'
 import { Packets } from './packets.ts'
-import { participantsIn, type Participant } from './participants.ts'
+import type { Participant } from './participant.ts'
+import { participantsIn } from './participants.ts'
 import { Problems } from './problems.ts'
 import { noteProductVersions } from './product-version.ts'
 import { brokenInvariant } from './proven-failure.ts'
@@ -39,7 +40,6 @@ import { keepStartLogs } from './start-logs.ts'
 import { stateSnapshotsFor } from './state-snapshots.ts'
 import { isSteady, recordSettled, settlesWithin } from './steady.ts'
 import { foregone, redForGood, type EarlyStopOptions } from './stop-early.ts'
-import { gatherUnsyncedWrites } from './unsynced-writes.ts'
 import { markExpected } from '../../reports/verdict/expected-failures.ts'
 import { causesFirst } from '../../reports/verdict/topics.ts'
 import { doing } from '../../harness/history/activity.ts'
@@ -169,10 +169,12 @@ async function runBody(running: Running): Promise<void> {
   }
 }
 
-async function startClients({ scenario, session, clients, baseline, limit: { signal } }: Running): Promise<void> {
+async function startClients(running: Running): Promise<void> {
+  const { scenario, session, clients, unsynced, baseline } = running
+  const { signal } = running.limit
   using _ = doing(session.history, 'baseline')
   await clients.start(signal)
-  await gatherUnsyncedWrites(scenario, session.access, signal)
+  await unsynced.begin(scenario, session.access)
   if (!scenario.byHand) await baseline.recorded(signal)
 }
 

@@ -32,6 +32,7 @@ import { RecoveryWatch } from './recovery-watch.ts'
 import type { Session } from './session.ts'
 import { isSteady, steadyWithinFor } from './steady.ts'
 import { selfEnding } from './self-ending.ts'
+import { UnsyncedWrites } from './unsynced-writes.ts'
 
 interface Assignment {
   scenario: Scenario
@@ -63,6 +64,7 @@ interface FaultTools {
   losses: Losses
   live: LiveView
   recovery: RecoveryWatch
+  unsynced: UnsyncedWrites
 }
 
 interface StepTools {
@@ -115,7 +117,15 @@ function faultToolsFor({ scenario, session, target, limit, pace, cleanup }: Cont
   const leases = new Leases({ ...shared, kinds: faultKinds, power, pace: leasePace })
   const live = cleanup.use(new LiveView(context.historyPath))
   const recovery = new RecoveryWatch(scenario, session, { limit, live })
-  return { power, leasePace, leases, losses: new Losses(leases, target), live, recovery }
+  return {
+    power,
+    leasePace,
+    leases,
+    losses: new Losses(leases, target),
+    live,
+    recovery,
+    unsynced: new UnsyncedWrites(),
+  }
 }
 
 function stepToolsFor({ scenario, session, timing, target, limit, pauses, cleanup }: Controls): StepTools {
@@ -176,11 +186,12 @@ async function resolveDoubt(
 
 /** Each round of faults waits for the recovery from the last one, and is refused if the cluster has failed already. */
 function clusterFor(tools: Controls & FaultTools & StepTools): Cluster {
-  const { scenario, session, story, timing, target, leasePace, leases, losses, recovery } = tools
+  const { scenario, session, story, timing, target, leasePace, leases, losses, recovery, unsynced } = tools
   const holds = new Holds(tools)
   return new Cluster(target, session.access, {
     async inject(fault, options) {
       if (scenario.checksNeedingFault) throw new Error(faultDespiteNone)
+      await unsynced.gathered(story.signal)
       await story.requireKnownState()
       if (leases.open === 0 && !options?.atOnce) await recovery.beforeFault(() => judgeEarlierRounds(tools))
       else if (!options?.atOnce) await recovery.confirm()

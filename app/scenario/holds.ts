@@ -16,8 +16,10 @@ import { either, stopClocks } from '../../harness/time/deadline.ts'
 import { longestMs, milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { overriding } from '../catalogue/overriding.ts'
 import type { Timing } from '../catalogue/timing.ts'
-import { fullHoldMs, hasOneRole, HeldFaults, takesNodeAway } from '../catalogue/waits.ts'
+import { afterFailoverMs, fullHoldMs, hasOneRole, HeldFaults, takesNodeAway } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
+import type { Losses } from './losses.ts'
+import { readingAhead } from './read-ahead.ts'
 import {
   areStandbysDue,
   assertedSinceFault,
@@ -55,6 +57,7 @@ interface Parts {
   timing: Pick<Timing, 'waitAfterHoldMs'>
   decisive: Pick<Decisive, 'destroys' | 'expected' | 'excused'>
   story: Pick<Story, 'step' | 'signal'>
+  losses?: Pick<Losses, 'ahead'>
 }
 
 /** How a scenario has held a fault: until the failover, too briefly to be noticed, or for a test plan's `for`. */
@@ -111,6 +114,7 @@ export class Holds {
     const { session, target, live, timing, decisive } = this.#parts
     const mayEndEarly = hasOneRole(target) && this.#isRepeat(lengthMs)
     const isEnough: Condition = view => mayEndEarly && isFailoverComplete(view)
+    await using _reading = this.#readingAhead(mayEndEarly ? afterFailoverMs : lengthMs, signal)
     await this.#hold(lease, lengthMs, isEnough, signal)
     const noticeMs = Math.min(target.bounds.outageMs ?? slowestNoticeMs, defaultTimeoutMs)
     {
@@ -141,8 +145,23 @@ export class Holds {
     const lengthMs = fullHoldMs(target)
     const isOpenEnded = intent === undefined || (intent === 'brief' && wasServed(view))
     const needsWatch = isOpenEnded && !isUnsettled(view) && canFailOver(view) && !this.#isRepeat(lengthMs)
-    if (needsWatch) await this.#watch(lengthMs, () => false, signal)
+    if (needsWatch) {
+      await using _reading = this.#readingAhead(lengthMs, signal)
+      await this.#watch(lengthMs, () => false, signal)
+    }
     await this.#until('standbys', later => !areStandbysDue(later) && !this.#awaitsService(later), signal)
+  }
+
+  /** For a watch that ends this long after the cluster's reaction. */
+  #readingAhead(lengthMs: number, signal: AbortSignal): AsyncDisposable {
+    const { live, losses } = this.#parts
+    return readingAhead(losses?.ahead, {
+      signal,
+      async leftMs(until) {
+        await live.until(hasFailedOver, { capMs: longestMs, signal: until })
+        return lengthMs - sinceReactionMs(live.read())
+      },
+    })
   }
 
   /** An assertion may see the other nodes serve before the probes do. */

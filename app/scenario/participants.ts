@@ -1,75 +1,33 @@
 // Everything that runs alongside a scenario: probes, clients, recorders and before/after comparisons. They start in the
 // order of the list and stop in reverse.
-import { scenariosOf, type ExtraEvidence } from '../../harness/check.ts'
-import { survivorsAnswer } from '../../harness/checks/availability/survivors-answer.ts'
-import type { Facts } from '../../harness/history/facts.ts'
+import { scenariosOf } from '../../harness/check.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { momentsIn } from '../../harness/history/moments.ts'
 import { removeMade } from '../../harness/leases/heal.ts'
 import { faultLimitMs } from '../../harness/leases/limits.ts'
-import type { BootWatch } from '../../harness/leases/power-watch.ts'
-import { message, nested } from '../../harness/message.ts'
+import { message } from '../../harness/message.ts'
 import { FlightRecorders, type NodeRecord } from '../../harness/probes/flight-record.ts'
 import { ProductLogs } from '../../harness/probes/logs.ts'
 import { recordNodeState } from '../../harness/probes/node-state.ts'
 import { watchServiceClocks } from '../../harness/probes/service-clock.ts'
 import type { ProductLog } from '../../harness/logs.ts'
-import type { Scenario } from '../../harness/scenario/scenario.ts'
-import type { Story } from '../../harness/scenario/steps/story.ts'
-import type { Observer, ObserverParts, ScenarioTeardown } from '../../harness/systems/contract/observer.ts'
+import type { ObserverParts } from '../../harness/systems/contract/observer.ts'
 import { now } from '../../harness/time/clock.ts'
-import { limited, type Deadline } from '../../harness/time/deadline.ts'
+import { limited } from '../../harness/time/deadline.ts'
 import type { Writer } from '../../harness/workload/workload.ts'
 import { asksFor, lackingFor, upgradesForGood } from '../catalogue/capabilities.ts'
-import type { Clients } from './clients.ts'
 import { compareConfiguration, dropConfiguration, noteConfiguration } from './configuration.ts'
-import { noteUnreadable, type Degraded, type StateSnapshots } from './state-snapshots.ts'
 import { noKeptConnectionHangs } from './kept-connections.ts'
-import type { Leftovers } from './leftovers.ts'
-import type { LiveView } from './live-view.ts'
-import type { Losses } from './losses.ts'
-import type { ReadingFound } from './readings.ts'
+import { isWanted, type Around, type Participant } from './participant.ts'
+import { snapshotsAfter, snapshotsBefore, survivors } from './table-participants.ts'
 import type { Session } from './session.ts'
 import { probesPast } from './steady.ts'
-import { afterFailover, afterLoss, readRecords, unreadFaults } from './survivors.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { runsCommands } from '../catalogue/dry-run.ts'
 import { recordAddresses } from '../../harness/probes/addresses.ts'
 import { startNetworkSidecars } from './network-sidecars.ts'
 import { doing } from '../../harness/history/activity.ts'
-
-/** Timeout for reading the table after recovery, and then repeating the entries that differ. */
-const readingLimitMs = 360_000
-
-/** If a participant fails, the scenario goes on but is inconclusive. */
-export interface Participant extends Pick<Observer, 'beforeChange'> {
-  /** names the step in the message if it fails */
-  begins: string
-  ends: string
-  start?(signal: AbortSignal): Promise<unknown>
-  stop?(ending: ScenarioTeardown): Promise<unknown>
-}
-
-interface Around {
-  scenario: Scenario
-  session: Session
-  story: Story
-  facts: Facts
-  clients: Clients
-  writer: Writer | undefined
-  leftovers: Leftovers
-  losses: Losses
-  power: BootWatch | undefined
-  /** the checks that judge the scenario on this target */
-  checks: string[]
-  snapshots: StateSnapshots
-  live: LiveView
-  /** the scenario's time limit */
-  limit: Deadline
-  /** readings just taken of the healthy cluster, if any */
-  found: ReadingFound[] | undefined
-}
 
 export function participantsIn(around: Around): Participant[] {
   const { scenario, session, clients, power } = around
@@ -107,10 +65,6 @@ export function participantsIn(around: Around): Participant[] {
     // Starts last and stops first, so that the other participants observe what it leaves on the nodes.
     ...(compares ? [snapshotsBefore(around)] : []),
   ]
-}
-
-function isWanted(evidence: ExtraEvidence, { session, checks: judged }: Around): boolean {
-  return session.system.checks.some(check => judged.includes(check.name) && check.evidence?.includes(evidence))
 }
 
 function observers({ scenario, session, facts, story, losses, checks, clients, live }: Around): Participant[] {
@@ -157,32 +111,6 @@ function observers({ scenario, session, facts, story, losses, checks, clients, l
       },
     }
   })
-}
-
-function snapshotsBefore({ scenario, session, snapshots, found }: Around): Participant {
-  return {
-    begins: 'cluster state before the first fault',
-    ends: '',
-    start: async signal => noteUnreadable(scenario, session, await snapshots.before(signal, found)),
-    beforeChange: (nodes, signal) => snapshots.beforeChange(nodes, signal),
-  }
-}
-
-function snapshotsAfter(
-  { scenario, session, snapshots, writer }: Around,
-  { testData }: { testData: boolean },
-): Participant {
-  return {
-    begins: '',
-    ends: 'cluster state after the last heal',
-    async stop({ healed, decided }) {
-      if (!healed || decided) return
-      using reading = limited(readingLimitMs)
-      const same = await snapshots.after(reading.signal, ({ listsTestData = false }) => listsTestData === testData)
-      // What a scenario changes on purpose may still be settling, and the clients' teardown is yet to come.
-      if (!testData && !scenario.changes?.length && !writer?.setUp) session.unchanged = same
-    },
-  }
 }
 
 function configuration({ scenario, session: { context, access, journal } }: Around): Participant {
@@ -235,49 +163,6 @@ function probes({ session: { system, context, history }, facts }: Around): Parti
         who: node ?? 'harness',
       }))
       return probesPast(facts, now(history.clock), probes, signal)
-    },
-  }
-}
-
-function survivors(around: Around): Participant {
-  const { scenario, session, clients, losses, snapshots, live, limit } = around
-  const { system, context } = session
-  const readWithout = new Set<string>()
-  const readsTable = isWanted('output-before-and-after', around) && !context.without.includes(survivorsAnswer.name)
-  return {
-    begins: '',
-    ends: '',
-    async start(signal) {
-      const read = async (degraded: Degraded): Promise<void> => {
-        using _ = limit.stopClock()
-        readWithout.add(String(degraded.faulted))
-        await snapshots.during(degraded, signal)
-      }
-      losses.beforeHeal = async lost => {
-        using _ = doing(session.history, 'survivors')
-        if (isWanted('output-of-survivors', around)) await read(afterLoss(live.read(), system, lost))
-        if (isWanted('records-of-survivors', around)) await readRecords(clients.load, session, signal)
-      }
-      if (!readsTable) return
-      losses.beforeAnyHeal.push(async () => {
-        using _ = doing(session.history, 'survivors')
-        const degraded = afterFailover(live.read(), system)
-        if (degraded && !readWithout.has(String(degraded.faulted))) await read(degraded)
-      })
-    },
-    async stop({ finished }) {
-      const unwatched = readsTable && finished ? unreadFaults(live.read()) : undefined
-      if (unwatched === undefined) return
-      session.history.append({
-        type: 'step',
-        step: `${scenario.id}#unread-faults`,
-        phase: 'end',
-        stage: 'judge',
-        title: message('step.not-checked', '{step} (not checked)', { step: nested('Surviving nodes respond') }),
-        check: survivorsAnswer.name,
-        unwatched,
-        notApplicable: true,
-      })
     },
   }
 }

@@ -18,6 +18,7 @@ import { recoveryWatchOf, recoveryWatchTitle, type RecoveryWatchPlan } from '../
 import { WatchedReturns, type Return } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
 import { primariesAt } from '../../harness/checks/analysis/primaries-at.ts'
+import { readingAhead, type ReadAhead } from './read-ahead.ts'
 import type { Session } from './session.ts'
 import { doing } from '../../harness/history/activity.ts'
 
@@ -25,6 +26,8 @@ import { doing } from '../../harness/history/activity.ts'
 const extensionMs = 20_000
 
 export class RecoveryWatch {
+  /** what may be read at the end of the last watch instead of after it */
+  ahead: ReadAhead | undefined
   readonly #scenario: string
   readonly #session: Session
   readonly #plan: RecoveryWatchPlan | undefined
@@ -68,7 +71,11 @@ export class RecoveryWatch {
     if (!this.#plan || faultsOf(this.#live.read()).length === 0) return false
     using over = either(this.#session.interrupted, decided)
     try {
-      await this.#watch(finalWatchStep(this.#scenario), this.#plan, { leastMs: stableMs, signal: over.signal })
+      await this.#watch(finalWatchStep(this.#scenario), this.#plan, {
+        leastMs: stableMs,
+        signal: over.signal,
+        reading: this.ahead,
+      })
     } catch (error) {
       if (!decided.aborted) throw error
     }
@@ -98,7 +105,7 @@ export class RecoveryWatch {
   async #watch(
     step: string,
     { length, betweenFaults: judgesFailback }: RecoveryWatchPlan,
-    { leastMs, signal }: { leastMs: number; signal: AbortSignal },
+    { leastMs, signal, reading }: { leastMs: number; signal: AbortSignal; reading?: ReadAhead | undefined },
   ): Promise<void> {
     const { history } = this.#session
     const watched = (this.#session.watchedReturns ??= new WatchedReturns())
@@ -114,10 +121,12 @@ export class RecoveryWatch {
     const common = { type: 'step', step, stage: 'settle', title: recoveryWatchTitle } as const
     const extent = { for: `${lengthMs / 1000}s`, ...(repeated && { repeated }) } as const
     history.append({ ...common, ...extent, phase: 'begin' })
+    const leftMs = Math.max(0, since + lengthMs - now(history.clock))
+    await using _reading = readingAhead(reading, { signal, leftMs: async () => leftMs })
     let observed: string | undefined
     try {
       // A timer may fire up to a millisecond early.
-      await pause(Math.max(0, since + lengthMs - now(history.clock)) + 2, undefined, { signal })
+      await pause(leftMs + 2, undefined, { signal })
       // A node that restarts in order to rejoin moves the recovery, and the watch with it.
       const hasLasted = (later: ScenarioView): boolean => now(history.clock) - recoveredIn(later) >= lengthMs
       const isComplete = await this.#live.until(later => hasLasted(later) && isConfirmed(later), {

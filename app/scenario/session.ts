@@ -33,6 +33,8 @@ export interface Session {
   readInPeace?: ReadingFound[]
   /** the readings that the last scenario left unchanged, which the next one need not take again */
   unchanged?: ReadingFound[] | undefined
+  /** how long it last took to read all or most of the system's table */
+  tableReadMs?: number
   calibrated?: Calibrated | undefined
   /** the result of all later scenarios, after an unmet precondition or a service that has stayed down */
   stoppedBy?: Pick<ScenarioResult, 'why' | 'spoiled' | 'clusterInDoubt'>

@@ -9,13 +9,20 @@ import { asksFor } from '../catalogue/capabilities.ts'
 /** Enough for several writes at the usual rates, and far less than the 30 s after which Linux writes back by itself. */
 const writingMs = 3000
 
-/**
- * Syncs the disks, then lets the clients write. A real cluster was installed long before it loses power, so its setup
- * must not be lost.
- */
-export async function gatherUnsyncedWrites(scenario: Scenario, access: Access, signal: AbortSignal): Promise<void> {
-  if (dataDirectoriesOf(access.target).length === 0) return
-  await syncDisks(access)
-  const writes = access.target.workload !== undefined && asksFor(scenario, 'workload')
-  if (writes && asksFor(scenario, 'power')) await pause(writingMs, undefined, { signal })
+export class UnsyncedWrites {
+  #gatheredAt = -Infinity
+
+  /** Syncs the disks. A real cluster was installed long before it loses power, so its setup must not be lost. */
+  async begin(scenario: Scenario, access: Access): Promise<void> {
+    if (dataDirectoriesOf(access.target).length === 0) return
+    await syncDisks(access)
+    const writes = access.target.workload !== undefined && asksFor(scenario, 'workload')
+    if (writes && asksFor(scenario, 'power')) this.#gatheredAt = performance.now() + writingMs
+  }
+
+  /** Resolves once the clients have had time to write since then. */
+  async gathered(signal: AbortSignal): Promise<void> {
+    const leftMs = this.#gatheredAt - performance.now()
+    if (leftMs > 0) await pause(leftMs, undefined, { signal })
+  }
 }

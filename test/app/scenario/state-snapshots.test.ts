@@ -42,6 +42,20 @@ test('an alarm that goes is waited for, where it was seen', async () => {
   ])
 })
 
+test.for([
+  [true, ['ab', 'ab', 'b']],
+  [false, ['ab', 'ab', 'ab']],
+])('what was read ahead and was the same is read again only if the cluster has changed', async ([isSame, expected]) => {
+  const gone = { facts: { Alarms: '' } }
+  const { faces: snapshots, told, asked } = watched(gone, { a: gone, b: { facts: { Alarms: 'no peer' } } }, gone)
+  await snapshots.before(untilEnd())
+  await snapshots.readAhead(() => true, untilEnd())
+  snapshots.keepAheadIf(() => isSame)
+  expect(await snapshots.after(untilEnd())).toEqual(['a', 'b'].map(node => ({ ...reading, node, ...gone })))
+  expect(asked).toEqual(expected)
+  expect(told().slice(2)).toEqual(['a', 'b'].map(node => ['after', node, { Alarms: '' }]))
+})
+
 test('what failed twice before is not asked for again; a secret is compared, and not told', async () => {
   const Zones = 'Name: A, SIP Password: a, b, Port: 5061\nName: B, SIP Password: c'
   const {

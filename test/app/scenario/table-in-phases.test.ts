@@ -23,7 +23,11 @@ const mayDiffer = [{ fact: '', part: '^hw-.*$', why: 'this run creates it' }]
 const lost: Degraded = { faulted: [primary], notice: { down: [primary], limit: 'toldMs', ms: 15_000 } }
 
 /** In that phase, node b shows `shown` in its first `times` readings. */
-async function verdictIn(phase: Degraded | 'recovered', shown: Shown, { times = Infinity, atFirst = {} } = {}) {
+async function verdictIn(
+  phase: Degraded | 'recovered',
+  shown: Shown,
+  { times = Infinity, atFirst = {}, ahead = false } = {},
+) {
   simulateTime()
   const { folder, history } = runFiles()
   let show = (_node?: string): Shown => atFirst
@@ -40,6 +44,7 @@ async function verdictIn(phase: Degraded | 'recovered', shown: Shown, { times = 
   await snapshots.before(untilEnd())
   show = node => ({ ...withRecords('hw-1\nhw-2'), ...(node === 'b' && times-- > 0 && shown) })
   await vi.advanceTimersByTimeAsync(20_000)
+  if (ahead) await snapshots.readAhead(() => true, untilEnd())
   await (phase === 'recovered' ? snapshots.after(untilEnd()) : snapshots.during(phase, untilEnd()))
   const events = readHistory(`${folder}/history.jsonl`)
   expect(notDescribed(events)).toEqual([])
@@ -57,6 +62,11 @@ test.each<[string, Shown]>([
 ])('%s fails in each phase, unless it is seen only once', async (_, shown) => {
   for (const phase of [lost, 'recovered'] as const)
     expect([await verdictIn(phase, shown), await verdictIn(phase, shown, { times: 1 })]).toEqual(['fail', 'pass'])
+  // A bad reading ahead is not one of the attempts.
+  for (const phase of [lost, 'recovered'] as const) {
+    expect(await verdictIn(phase, shown, { ahead: true })).toBe('fail')
+    expect(await verdictIn(phase, shown, { ahead: true, times: 2 })).toBe('pass')
+  }
 })
 
 test.each<[string, Shown, Shown, string[]]>([
