@@ -44,8 +44,19 @@ export async function loadNamed(names: string[], system: string): Promise<Catalo
 /** In the order of the stored ids, so that renaming a file does not change the order of a run. */
 export async function catalogue(): Promise<CatalogueEntry[]> {
   const files = globSync(`scenarios/*/*${codeEnding}`, { cwd: projectRoot })
+  await importTogether(files)
   const entries = (await Promise.all(files.map(loadScenario))).flat()
   return entries.toSorted((a, b) => Number(fileOf(a.id) > fileOf(b.id)) - Number(fileOf(a.id) < fileOf(b.id)))
+}
+
+/** For each `import()` of a new file, Node walks all the modules below it. For all scenarios that takes 300 MB. */
+async function importTogether(files: string[]): Promise<void> {
+  const imports = files.map(file => `import ${JSON.stringify(urlOf(file))}`).join('\n')
+  await import(`data:text/javascript,${encodeURIComponent(imports)}`)
+}
+
+function urlOf(file: string): string {
+  return pathToFileURL(join(projectRoot, file)).href
 }
 
 function fileOf(id: string): string {
@@ -53,7 +64,7 @@ function fileOf(id: string): string {
 }
 
 async function loadScenario(file: string): Promise<CatalogueEntry[]> {
-  const { default: scenario } = (await import(pathToFileURL(join(projectRoot, file)).href)) as { default?: Exported }
+  const { default: scenario } = (await import(urlOf(file))) as { default?: Exported }
   const id = file.slice('scenarios/'.length, -codeEnding.length)
   const name = basename(id)
   const found = scenario && idOf(scenario, name)
