@@ -1,5 +1,6 @@
 // The one timeline of a scenario: what each node, and the cluster as a whole, was at each moment.
 import type { ScenarioView } from '../../check.ts'
+import { commandOperation } from '../../history/console-commands.ts'
 import { evidenceOf, lacks, memoized, nodesOf } from './evidence.ts'
 import { ended, faultsOf, returnedAt, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf, fencingsOf, type Fencing } from './fencings.ts'
@@ -219,7 +220,7 @@ function failedOverIn(view: ScenarioView, window: TimeWindow, harmed: string[]):
 
 /** The acknowledged writes, in order of their start. Unlike a read, a write has its value from the start. */
 const writesOf = memoized((view): { t: number; end: number }[] => {
-  const { ops } = evidenceOf(view)
+  const ops = evidenceOf(view).ops.filter(({ client }) => client !== commandOperation.client)
   const acknowledged = new Map(
     ops.flatMap(({ client, id, phase, t }) => (phase === 'ok' ? [[`${client} ${id}`, t]] : [])),
   )

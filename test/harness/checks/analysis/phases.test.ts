@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioView } from '../../../../harness/check.ts'
 import { timelineOf } from '../../../../harness/checks/analysis/phases.ts'
 import { consistentStatus } from '../../../../harness/checks/status/consistent-status.ts'
+import { commandOperation } from '../../../../harness/history/console-commands.ts'
+import type { HistoryEvent } from '../../../../harness/history/history.ts'
 import { judgeScenario } from '../../../../harness/systems/checks.ts'
 import { rebooted } from '../../systems/generic/fencing/fenced.ts'
 import { hit } from '../../systems/generic/replication/replicated.ts'
@@ -27,6 +29,15 @@ describe('the timeline', () => {
     const view = story([rejoins])
     const events = view.events.filter(({ t }) => t < 16_000)
     expect(phases({ ...view, events })).toBe('healthy 0, faulted 10, failed-over 13')
+  })
+
+  test('a failover waits for the next write, but a console command is none', () => {
+    const answered = (who: object) =>
+      [9000, 19_000].flatMap((t, id) =>
+        ['invoke', 'ok'].map(phase => ({ type: 'op', t, id, phase, value: 'something', ...who }) as HistoryEvent),
+      )
+    expect(phases(story([rejoins], answered({ client: 'one', f: 'create' })))).toContain('failed-over 19')
+    expect(phases(story([rejoins], answered(commandOperation)))).toContain('failed-over 13')
   })
 
   test('there is no failover without quorum', () => {
