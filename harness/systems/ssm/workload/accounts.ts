@@ -40,6 +40,8 @@ export class SsmAccounts implements Writer {
   readonly #path: string
   /** Every account this process tried to create, whatever the outcome: name to description. */
   readonly #tried = new Map<string, string>()
+  /** Those of them whose request may have reached the product. No other can exist. */
+  readonly #sent = new Set<string>()
   #local: LocalAccounts | undefined
   /** The HTTP method that has worked for deleting. */
   #deletion: 'DELETE' | 'POST' | undefined
@@ -93,9 +95,13 @@ export class SsmAccounts implements Writer {
 
   async create(name: string, description = 'made by Haywire'): Promise<CreateAnswer> {
     this.#tried.set(name, description)
+    const wasSent = this.#sent.has(name)
+    this.#sent.add(name)
     try {
       const form = { name, description }
-      return judgeCreate(await this.#rest.asUser({ method: 'POST', path: this.#path, form }, brisk))
+      const outcome = await this.#rest.asUser({ method: 'POST', path: this.#path, form }, brisk)
+      if ('error' in outcome && !outcome.sent && !wasSent) this.#sent.delete(name)
+      return judgeCreate(outcome)
     } catch (error) {
       // The request was never sent.
       return { phase: 'fail', error: `log-in: ${(error as Error).message}` }
@@ -176,7 +182,7 @@ export class SsmAccounts implements Writer {
   async #there(prefix: string, but: ReadonlySet<string>, signal: AbortSignal): Promise<string[]> {
     const found: string[] = []
     await each(
-      [...this.#tried.keys()].filter(name => name.startsWith(prefix) && !but.has(name)),
+      [...this.#sent].filter(name => name.startsWith(prefix) && !but.has(name)),
       async name => {
         const path = `${this.#path}/${encodeURIComponent(name)}/tokens`
         const outcome = await this.#rest.asUser({ method: 'GET', path }, longTimeouts, signal)

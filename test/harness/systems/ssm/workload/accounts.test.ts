@@ -311,6 +311,20 @@ test('accounts missing from a paged list are looked up by name', async () => {
   expect((await reader?.read('hw-', untilEnd()))?.toSorted()).toEqual(names)
 })
 
+test('an account whose request was never sent is not looked up, unless an earlier one was sent', async () => {
+  const outcomes = [true, false, false].map(sent => ({ error: 'timeout', sent }))
+  const lookedUp: string[] = []
+  const asUser = async ({ method, path }) => {
+    if (method === 'POST') return outcomes.shift()
+    lookedUp.push(...(/hw-\d/.exec(path) ?? []))
+    return { answer: { status: 404 } }
+  }
+  const accounts = new SsmAccounts(targetAt(1), { asUser } as never)
+  for (const name of ['hw-1', 'hw-1', 'hw-2']) await accounts.create(name)
+  await accounts.listed('hw', untilEnd())
+  expect(lookedUp).toEqual(['hw-1'])
+})
+
 test('without a list route, each account is looked up by name', async () => {
   await using server = await serve(keeping(['hw-1', 'hw-3'], { lists: false }))
   const accounts = new SsmAccounts(targetAt(server.port))
