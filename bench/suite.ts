@@ -42,14 +42,15 @@ export async function suite(signal: AbortSignal): Promise<Figure[]> {
       samplesMs: [sinceReadyMs - insideMs],
       shown: 1,
       primitive: { name: 'the whole suite', samplesMs: [sinceReadyMs] },
-      mostRatio: 0.1,
+      mostRatio: 0.08,
     },
     {
       name: "suite: CPU of Haywire's processes and browsers",
       unit: '% of a core',
       samplesMs: [(100 * Math.max(...usages.map(({ cpuMs }) => cpuMs))) / tookMs],
-      ...against(50),
+      ...against(40),
     },
+    { name: 'suite: their memory', unit: 'MB', samplesMs: megabytes, ...against(1000), shown: 0.5 },
     {
       name: 'suite: their memory in its last third',
       unit: 'MB',
