@@ -33,10 +33,11 @@ export function needsSeveral(pattern: string, text: string, start: number, items
   const list = near.matchAll(whole).find(({ 0: all, index }) => index + all.length > start - from)
   if (!list || list.index > start - from + 1) return false
   const [before, after] = [near.slice(0, list.index), near.slice(list.index + list[0].length)]
-  return !items.some(item =>
-    `${before}${item}${after}`.matchAll(new RegExp(pattern, 'dgm')).some(({ indices }) => {
+  const capturesIn = (entries: string): boolean =>
+    `${before}${entries}${after}`.matchAll(new RegExp(pattern, 'dgm')).some(({ indices }) => {
       const [first = 0, end = 0] = indices?.[1] ?? []
-      return first < before.length + item.length && end > before.length
-    }),
-  )
+      return first < before.length + entries.length && end > before.length
+    })
+  // A pattern may also fail here because it needs text that is further away.
+  return capturesIn(list[0]) && !items.some(capturesIn)
 }
