@@ -3,6 +3,7 @@ import type { ScenarioView } from '../../harness/check.ts'
 import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
 import { ended, faultsOf, isUnsettled } from '../../harness/checks/analysis/faults.ts'
 import { isStated } from '../../harness/checks/analysis/format.ts'
+import { isDownOrStopped } from '../../harness/checks/analysis/losses.ts'
 import { settlesMs } from '../../harness/checks/tolerances/outages.ts'
 import { NotProven, type Lease } from '../../harness/leases/lease.ts'
 import { message } from '../../harness/message.ts'
@@ -111,10 +112,17 @@ export class Holds {
   }
 
   async #throughFailover(lease: Lease, lengthMs: number, signal: AbortSignal): Promise<void> {
-    const { session, target, live, timing, decisive } = this.#parts
+    const { target, live } = this.#parts
     const mayEndEarly = hasOneRole(target) && this.#isRepeat(lengthMs)
     const isEnough: Condition = view => mayEndEarly && isFailoverComplete(view)
-    await using _reading = this.#readingAhead(mayEndEarly ? afterFailoverMs : lengthMs, signal)
+    const endsEarly = mayEndEarly && harmsInForce(live.read()).every(({ effect }) => isDownOrStopped(effect))
+    await this.#readingAhead(endsEarly ? afterFailoverMs : lengthMs, signal, () =>
+      this.#holdAndWatch(lease, lengthMs, isEnough, signal),
+    )
+  }
+
+  async #holdAndWatch(lease: Lease, lengthMs: number, isEnough: Condition, signal: AbortSignal): Promise<void> {
+    const { session, target, live, timing, decisive } = this.#parts
     await this.#hold(lease, lengthMs, isEnough, signal)
     const noticeMs = Math.min(target.bounds.outageMs ?? slowestNoticeMs, defaultTimeoutMs)
     {
@@ -145,18 +153,16 @@ export class Holds {
     const lengthMs = fullHoldMs(target)
     const isOpenEnded = intent === undefined || (intent === 'brief' && wasServed(view))
     const needsWatch = isOpenEnded && !isUnsettled(view) && canFailOver(view) && !this.#isRepeat(lengthMs)
-    if (needsWatch) {
-      await using _reading = this.#readingAhead(lengthMs, signal)
-      await this.#watch(lengthMs, () => false, signal)
-    }
+    if (needsWatch) await this.#readingAhead(lengthMs, signal, () => this.#watch(lengthMs, () => false, signal))
     await this.#until('standbys', later => !areStandbysDue(later) && !this.#awaitsService(later), signal)
   }
 
   /** For a watch that ends this long after the cluster's reaction. */
-  #readingAhead(lengthMs: number, signal: AbortSignal): AsyncDisposable {
+  #readingAhead(lengthMs: number, signal: AbortSignal, wait: () => Promise<void>): Promise<void> {
     const { live, losses } = this.#parts
     return readingAhead(losses?.ahead, {
       signal,
+      wait,
       async leftMs(until) {
         await live.until(hasFailedOver, { capMs: longestMs, signal: until })
         return lengthMs - sinceReactionMs(live.read())

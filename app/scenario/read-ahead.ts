@@ -10,12 +10,17 @@ export interface ReadAhead {
   /** how long it will take, if that is known */
   expectedMs(): number | undefined
   read(signal: AbortSignal): Promise<void>
+  /** forgets what was read */
+  discard(): void
+  /** tells the live views that the scenario is waiting for the reading */
+  announce(): Disposable
 }
 
 interface Wait {
   signal: AbortSignal
   /** Resolves once the wait's end can be foreseen, with the time that is left, in ms. */
   leftMs(signal: AbortSignal): Promise<number>
+  wait(): Promise<void>
 }
 
 /**
@@ -23,28 +28,38 @@ interface Wait {
  * is aborted, so that the usual attempts still end before the fault's deadline.
  */
 const longestMs = 10_000
+/** If the wait goes on for longer after the reading, the reading is outdated. */
+const freshMs = 5000
 
-/** Starts the reading so that it ends with the wait. Dispose of the result when the wait is over. */
-export function readingAhead(reading: ReadAhead | undefined, { signal, leftMs }: Wait): AsyncDisposable {
-  const [over, late] = [new AbortController(), new AbortController()]
+/** Starts the reading so that it ends with the wait. Whatever is not read now is read after it. */
+export async function readingAhead(reading: ReadAhead | undefined, { signal, leftMs, wait }: Wait): Promise<void> {
+  const expectedMs = reading?.expectedMs() ?? Infinity
+  if (!reading || expectedMs > longestMs) return wait()
+  const [over, stop] = [new AbortController(), new AbortController()]
+  using waiting = either(signal, over.signal)
+  using limit = either(signal, stop.signal)
+  let isReading = false
+  let endedAt = Infinity
   const readInTime = async (): Promise<void> => {
-    const expectedMs = reading?.expectedMs() ?? Infinity
-    if (!reading || expectedMs > longestMs) return
-    using waiting = either(signal, over.signal)
-    const delayMs = (await leftMs(waiting.signal)) - expectedMs
-    await pause(Math.max(0, delayMs), undefined, { signal: waiting.signal })
-    using limit = either(signal, late.signal)
+    await pause(Math.max(0, (await leftMs(waiting.signal)) - expectedMs), undefined, { signal: waiting.signal })
+    isReading = true
     await reading.read(limit.signal)
+    isReading = false
+    endedAt = performance.now()
   }
-  // Whatever is not read now is read after the wait.
   const done = readInTime().catch(() => undefined)
-  return {
-    async [Symbol.asyncDispose]() {
-      over.abort()
-      const overtime = setTimeout(() => late.abort(), longestMs)
-      await done
-      clearTimeout(overtime)
-    },
+  // A scenario that fails has no use for the reading.
+  let overtimeMs = 0
+  try {
+    await wait()
+    overtimeMs = longestMs
+  } finally {
+    over.abort()
+    if (performance.now() - endedAt > freshMs) reading.discard()
+    using _ = isReading ? reading.announce() : undefined
+    const overtime = setTimeout(() => stop.abort(), overtimeMs)
+    await done
+    clearTimeout(overtime)
   }
 }
 

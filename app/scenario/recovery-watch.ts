@@ -122,23 +122,25 @@ export class RecoveryWatch {
     const extent = { for: `${lengthMs / 1000}s`, ...(repeated && { repeated }) } as const
     history.append({ ...common, ...extent, phase: 'begin' })
     const leftMs = Math.max(0, since + lengthMs - now(history.clock))
-    await using _reading = readingAhead(reading, { signal, leftMs: async () => leftMs })
-    let observed: string | undefined
-    try {
-      // A timer may fire up to a millisecond early.
-      await pause(leftMs + 2, undefined, { signal })
-      // A node that restarts in order to rejoin moves the recovery, and the watch with it.
-      const hasLasted = (later: ScenarioView): boolean => now(history.clock) - recoveredIn(later) >= lengthMs
-      const isComplete = await this.#live.until(later => hasLasted(later) && isConfirmed(later), {
-        capMs: lengthMs + extensionMs,
-        signal,
-      })
-      await this.#live.until(isServedNormally, { capMs: extensionMs, signal })
-      if (isComplete && recoveredIn(this.#live.read()) <= since) watched.add(returns, judgesFailback)
-      observed = `watched since ${sayMs(since)}`
-    } finally {
-      history.append({ ...common, ...extent, phase: 'end', observed: observed ?? 'ended early' })
+    const wait = async (): Promise<void> => {
+      let observed: string | undefined
+      try {
+        // A timer may fire up to a millisecond early.
+        await pause(leftMs + 2, undefined, { signal })
+        // A node that restarts in order to rejoin moves the recovery, and the watch with it.
+        const hasLasted = (later: ScenarioView): boolean => now(history.clock) - recoveredIn(later) >= lengthMs
+        const isComplete = await this.#live.until(later => hasLasted(later) && isConfirmed(later), {
+          capMs: lengthMs + extensionMs,
+          signal,
+        })
+        await this.#live.until(isServedNormally, { capMs: extensionMs, signal })
+        if (isComplete && recoveredIn(this.#live.read()) <= since) watched.add(returns, judgesFailback)
+        observed = `watched since ${sayMs(since)}`
+      } finally {
+        history.append({ ...common, ...extent, phase: 'end', observed: observed ?? 'ended early' })
+      }
     }
+    await readingAhead(reading, { signal, leftMs: async () => leftMs, wait })
   }
 }
 

@@ -13,6 +13,8 @@ import { now } from '../../harness/time/clock.ts'
 import type { Duration } from '../../harness/time/duration.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
 import type { Unread } from '../../harness/unreadable.ts'
+import type { LiveView } from './live-view.ts'
+import { isSameSince } from './read-ahead.ts'
 import { readAll, type ReadingFound } from './readings.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
 import { sealed } from './sealed.ts'
@@ -31,6 +33,8 @@ interface StateSnapshotOptions {
   twin: boolean
   mayDiffer: MayDiffer[]
   table: Entry[]
+  /** whether what was read ahead at that time still counts */
+  isSameSince?(t: number): boolean
   /** calls `found` for each entry as soon as it is read */
   read(entries: Entry[], found: (result: ReadingFound) => void, signal: AbortSignal): Promise<unknown>
 }
@@ -52,6 +56,7 @@ export class StateSnapshots {
   /** absent if the scenario compares nothing */
   #before: StateSnapshot[] | undefined
   #ahead: { since: number; found: Found[] } | undefined
+  #readingAhead: Promise<unknown> | undefined
 
   constructor(options: StateSnapshotOptions) {
     this.#options = options
@@ -100,6 +105,12 @@ export class StateSnapshots {
    * not as before, so reading ahead cannot fail a check. Never rejects.
    */
   async readAhead(only: (entry: Entry) => boolean, signal: AbortSignal): Promise<void> {
+    // Each part of a joint fault has its own hold.
+    this.#readingAhead ??= this.#readAhead(only, signal).finally(() => (this.#readingAhead = undefined))
+    await this.#readingAhead
+  }
+
+  async #readAhead(only: (entry: Entry) => boolean, signal: AbortSignal): Promise<void> {
     const { history, read } = this.#options
     const found: Found[] = []
     this.#ahead = { since: now(history.clock), found }
@@ -109,9 +120,8 @@ export class StateSnapshots {
     await read(this.#readable().filter(only), keep, signal).catch(() => undefined)
   }
 
-  /** Forgets what was read ahead, unless the cluster has been the same since that time. */
-  keepAheadIf(isSameSince: (t: number) => boolean): void {
-    if (this.#ahead && !isSameSince(this.#ahead.since)) this.#ahead = undefined
+  discardAhead(): void {
+    this.#ahead = undefined
   }
 
   /** Never rejects: the heal comes next. */
@@ -154,6 +164,7 @@ export class StateSnapshots {
       })
     }
     this.#takeAhead(entries).forEach(keep)
+    // A bad reading from ahead is not one of the attempts.
     for (const entry of due()) attempts.delete(idOfEntry(entry))
     const withinMs = attemptMs + Math.max(attemptMs, this.#before && notice ? notice.ms : 0)
     await readWhileDue(due, until => read(due(), keep, until), `${withinMs}ms`, signal).catch(() => undefined)
@@ -203,6 +214,7 @@ export class StateSnapshots {
   }
 
   #takeAhead(entries: Entry[]): Found[] {
+    if (this.#ahead && !this.#options.isSameSince?.(this.#ahead.since)) this.discardAhead()
     const isWanted = (result: Found): boolean => entriesOf([result], entries).length > 0
     const { found = [] } = this.#ahead ?? {}
     this.#ahead &&= { ...this.#ahead, found: found.filter(result => !isWanted(result)) }
@@ -266,7 +278,7 @@ export class StateSnapshots {
   }
 }
 
-export function stateSnapshotsFor(scenario: Scenario, session: Session): StateSnapshots {
+export function stateSnapshotsFor(scenario: Scenario, session: Session, live: LiveView): StateSnapshots {
   const { system, history, context } = session
   const table = targetReadings(context.target).filter(reading => isCompared(reading, session))
   return new StateSnapshots({
@@ -274,6 +286,7 @@ export function stateSnapshotsFor(scenario: Scenario, session: Session): StateSn
     twin: context.target.twin,
     mayDiffer: mayDifferIn(scenario, system, context.target, uniqueOf(context)),
     table,
+    isSameSince: t => isSameSince(live.read(), t),
     async read(entries, found, signal) {
       const began = now(history.clock)
       await readAll(context.target, {

@@ -1,12 +1,12 @@
 // The participants that read a system's table: before the first fault, before each heal, and after the recovery.
 import { survivorsAnswer } from '../../harness/checks/availability/survivors-answer.ts'
-import { doing } from '../../harness/history/activity.ts'
+import { doing, type Activity } from '../../harness/history/activity.ts'
 import { message, nested } from '../../harness/message.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { Reading } from '../../harness/systems/contract/reading.ts'
 import { limited } from '../../harness/time/deadline.ts'
 import { isWanted, type Around, type Participant } from './participant.ts'
-import { isSameSince, type ReadAhead } from './read-ahead.ts'
+import type { ReadAhead } from './read-ahead.ts'
 import type { ReadingFound } from './readings.ts'
 import { noteUnreadable, type Degraded } from './state-snapshots.ts'
 import { afterFailover, afterLoss, readRecords, unreadFaults } from './survivors.ts'
@@ -24,19 +24,22 @@ export function snapshotsBefore({ scenario, session, snapshots, found }: Around)
 }
 
 export function snapshotsAfter(around: Around, { testData }: { testData: boolean }): Participant {
-  const { scenario, session, snapshots, writer, recovery, live } = around
+  const { scenario, session, snapshots, writer, recovery } = around
   const isOwn = ({ listsTestData }: Pick<Reading, 'listsTestData'>): boolean => Boolean(listsTestData) === testData
   return {
     begins: '',
     ends: 'cluster state after the last heal',
     async start() {
       // The lists of test data keep changing until the clients stop.
-      if (!testData) recovery.ahead = aheadIn(around, signal => snapshots.readAhead(isOwn, signal))
+      if (testData) return
+      recovery.ahead = aheadIn(around, 'evidence', async signal => {
+        // Deleting test data may show a defect too.
+        if (session.journal.read().made.length === 0) await snapshots.readAhead(isOwn, signal)
+      })
     },
     async stop({ healed, decided }) {
       if (!healed || decided) return
       using reading = limited(readingLimitMs)
-      snapshots.keepAheadIf(t => isSameSince(live.read(), t))
       const same = await snapshots.after(reading.signal, isOwn)
       // What a scenario changes on purpose may still be settling, and the clients' teardown is yet to come.
       if (!testData && !writer?.setUp) session.unchanged = same.filter(found => !showsAnyOf(scenario.changes, found))
@@ -45,8 +48,18 @@ export function snapshotsAfter(around: Around, { testData }: { testData: boolean
 }
 
 /** A strict run reads only after each wait. */
-function aheadIn({ session, live }: Around, read: ReadAhead['read']): ReadAhead | undefined {
-  return live.read().run?.plan?.strict ? undefined : { expectedMs: () => session.tableReadMs, read }
+function aheadIn(
+  { session, snapshots, live }: Around,
+  activity: Activity,
+  read: ReadAhead['read'],
+): ReadAhead | undefined {
+  if (live.read().run?.plan?.strict) return undefined
+  return {
+    expectedMs: () => session.tableReadMs,
+    read,
+    discard: () => snapshots.discardAhead(),
+    announce: () => doing(session.history, activity),
+  }
 }
 
 function showsAnyOf(changes: Scenario['changes'] = [], { reading, facts = {} }: ReadingFound): boolean {
@@ -66,7 +79,6 @@ export function survivors(around: Around): Participant {
       const read = async (degraded: Degraded): Promise<void> => {
         using _ = limit.stopClock()
         readWithout.add(String(degraded.faulted))
-        snapshots.keepAheadIf(t => isSameSince(live.read(), t))
         await snapshots.during(degraded, signal)
       }
       losses.beforeHeal = async lost => {
@@ -84,7 +96,7 @@ export function survivors(around: Around): Participant {
         const degraded = unread()
         if (degraded) await read(degraded)
       })
-      losses.ahead = aheadIn(around, async until => {
+      losses.ahead = aheadIn(around, 'survivors', async until => {
         const { faulted } = unread() ?? {}
         if (faulted) await snapshots.readAhead(({ node = '' }) => !faulted.includes(node), until)
       })

@@ -1,7 +1,7 @@
 // A reading that follows a hold or a watch ends with it instead, and counts only if nothing has happened since.
-import { beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import { Holds } from '../../../app/scenario/holds.ts'
-import { isSameSince } from '../../../app/scenario/read-ahead.ts'
+import { isSameSince, readingAhead } from '../../../app/scenario/read-ahead.ts'
 import { RecoveryWatch } from '../../../app/scenario/recovery-watch.ts'
 import { powerOff } from '../../../harness/faults/index.ts'
 import type { Lease } from '../../../harness/leases/lease.ts'
@@ -20,7 +20,13 @@ function powerLoss(script: Script, expectedMs?: number, { hangs = false } = {}) 
     began.push(run.seconds())
     await (hangs ? aborted(signal) : run.at(run.seconds() + 4))
   }
-  return { ...run, began, ahead: { expectedMs: () => expectedMs, read } }
+  const ahead = {
+    expectedMs: () => expectedMs,
+    read,
+    discard: vi.fn<() => void>(),
+    announce: () => new DisposableStack(),
+  }
+  return { ...run, began, ahead }
 }
 
 test.for<[string, number | undefined, boolean, number[], number]>([
@@ -59,6 +65,22 @@ test.for<[string, Script, boolean]>([
   await watch.atTheEnd(signal)
   expect([began, run.seconds()]).toEqual([[38], 42])
   expect(isSameSince(live.read(), 38_000)).toBe(counts)
+})
+
+test.for([
+  [24, 0],
+  [26, 1],
+])('a reading that ends at 20 s, in a wait that lasts until %i s, is discarded %i times', async ([end = 0, times]) => {
+  const { signal, ahead, at } = powerLoss({}, 4000)
+  await readingAhead(ahead, { signal, leftMs: async () => 20_000, wait: () => at(end) })
+  expect(ahead.discard.mock.calls.length).toBe(times)
+})
+
+test('a wait that fails does not wait for the reading', async () => {
+  const { signal, ahead, at, seconds } = powerLoss({}, 4000, { hangs: true })
+  const wait = () => at(2).then(() => Promise.reject(new Error('overdue')))
+  await expect(readingAhead(ahead, { signal, leftMs: async () => 0, wait })).rejects.toThrow('overdue')
+  expect(seconds()).toBe(2)
 })
 
 test('a reading is outdated by a heal, a recovery and a step', async () => {

@@ -11,10 +11,12 @@ const reading = { reading: 'alarms', called: 'the alarms', source: 'its manual',
 function watched(...shown) {
   const { folder, history } = runFiles()
   const asked = []
+  const cluster = { isSame: true }
   const snapshots = new StateSnapshots({
     history,
     twin: true,
     mayDiffer: [],
+    isSameSince: () => cluster.isSame,
     table: ['a', 'b'].map(node => ({ name: 'alarms', called: 'the alarms', node })),
     async read(entries, found) {
       const nodes = entries.map(({ node }) => node)
@@ -25,7 +27,7 @@ function watched(...shown) {
   })
   const samples = () => readHistory(`${folder}/history.jsonl`)
   const told = () => samples().map(({ node, value }) => [value.at, node, value.facts ?? value.unread])
-  return { faces: snapshots, told, asked, samples }
+  return { faces: snapshots, told, asked, samples, cluster }
 }
 
 test('an alarm that goes is waited for, where it was seen', async () => {
@@ -47,10 +49,16 @@ test.for([
   [false, ['ab', 'ab', 'ab']],
 ])('what was read ahead and was the same is read again only if the cluster has changed', async ([isSame, expected]) => {
   const gone = { facts: { Alarms: '' } }
-  const { faces: snapshots, told, asked } = watched(gone, { a: gone, b: { facts: { Alarms: 'no peer' } } }, gone)
+  const {
+    faces: snapshots,
+    told,
+    asked,
+    cluster,
+  } = watched(gone, { a: gone, b: { facts: { Alarms: 'no peer' } } }, gone)
   await snapshots.before(untilEnd())
-  await snapshots.readAhead(() => true, untilEnd())
-  snapshots.keepAheadIf(() => isSame)
+  // As the two parts of a joint fault would.
+  await Promise.all([snapshots.readAhead(() => true, untilEnd()), snapshots.readAhead(() => true, untilEnd())])
+  cluster.isSame = Boolean(isSame)
   expect(await snapshots.after(untilEnd())).toEqual(['a', 'b'].map(node => ({ ...reading, node, ...gone })))
   expect(asked).toEqual(expected)
   expect(told().slice(2)).toEqual(['a', 'b'].map(node => ['after', node, { Alarms: '' }]))

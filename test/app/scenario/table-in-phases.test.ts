@@ -35,6 +35,7 @@ async function verdictIn(
     history,
     twin: true,
     mayDiffer,
+    isSameSince: () => true,
     table: ['a', 'b'].map(node => ({ name: 'page', called: 'the page', node, sameDuringLoss: /rules|records/ })),
     async read(entries, found) {
       for (const { name, called, node } of entries)
