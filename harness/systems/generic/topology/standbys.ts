@@ -13,7 +13,7 @@ export async function whyNoStandby(
   signal: AbortSignal,
   deletesData = false,
 ): Promise<string | undefined> {
-  // A primary may have the only copy of its latest writes.
+  // The wipe would refuse a primary, which would end the scenario as inconclusive.
   if (!target.services || (acceptsOtherPrimary(target) && !deletesData)) return undefined
   return (await standbysOf(target, status, signal)).length === 0 ? noStandby : undefined
 }
