@@ -39,6 +39,7 @@ export function snapshotsAfter(around: Around, { testData }: { testData: boolean
     },
     async stop({ healed, decided }) {
       if (!healed || decided) return
+      using _ = doing(session.history, 'comparison')
       using reading = limited(readingLimitMs)
       const same = await snapshots.after(reading.signal, isOwn)
       // What a scenario changes on purpose may still be settling, and the clients' teardown is yet to come.

@@ -29,6 +29,7 @@ export const activityTitles = {
   writes: 'waiting for a write to be acknowledged',
   'read-back': 'reading back the test data',
   evidence: 'collecting the evidence',
+  comparison: 'waiting for the pages and commands to show the same as before',
   cleanup: 'removing the test data',
   repair: "checking that the nodes' services run as before",
 }
