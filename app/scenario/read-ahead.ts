@@ -41,7 +41,10 @@ export async function readingAhead(reading: ReadAhead | undefined, { signal, lef
   let isReading = false
   let endedAt = Infinity
   const readInTime = async (): Promise<void> => {
-    await pause(Math.max(0, (await leftMs(waiting.signal)) - expectedMs), undefined, { signal: waiting.signal })
+    const ms = await leftMs(waiting.signal)
+    // Beside the clients, a reading is slower than after them.
+    if (ms < expectedMs / 2) return
+    await pause(Math.max(0, ms - expectedMs), undefined, { signal: waiting.signal })
     isReading = true
     await reading.read(limit.signal)
     isReading = false

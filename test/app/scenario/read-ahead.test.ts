@@ -76,10 +76,16 @@ test.for([
   expect(ahead.discard.mock.calls.length).toBe(times)
 })
 
+test('a wait that is nearly over leaves the reading for later', async () => {
+  const { signal, ahead, at, began } = powerLoss({}, 4000)
+  await readingAhead(ahead, { signal, leftMs: async () => 1000, wait: () => at(1) })
+  expect(began).toEqual([])
+})
+
 test('a wait that fails does not wait for the reading', async () => {
   const { signal, ahead, at, seconds } = powerLoss({}, 4000, { hangs: true })
   const wait = () => at(2).then(() => Promise.reject(new Error('overdue')))
-  await expect(readingAhead(ahead, { signal, leftMs: async () => 0, wait })).rejects.toThrow('overdue')
+  await expect(readingAhead(ahead, { signal, leftMs: async () => 2000, wait })).rejects.toThrow('overdue')
   expect(seconds()).toBe(2)
 })
 
