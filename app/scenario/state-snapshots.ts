@@ -101,8 +101,8 @@ export class StateSnapshots {
   }
 
   /**
-   * Reads the table while a hold or a watch runs out. The next `during` or `after` then reads only the entries that were
-   * not as before, so reading ahead cannot fail a check. Never rejects.
+   * Reads the table while a hold or a watch runs out. The next `during` or `after` then reads only the entries that
+   * were not as before, so reading ahead cannot fail a check. Never rejects.
    */
   async readAhead(only: (entry: Entry) => boolean, signal: AbortSignal): Promise<void> {
     // Each part of a joint fault has its own hold.

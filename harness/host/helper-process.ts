@@ -8,8 +8,8 @@ import type { Readable, Writable } from 'node:stream'
 import { identityOf, type ProcessIdentity } from './process-identity.ts'
 
 /**
- * Options for Haywire's long-lived processes. On a host with much memory, V8 otherwise lets the young generation of each
- * thread grow to about 150 MB. Unlike most of V8's options, this one keeps the compile cache valid.
+ * Options for Haywire's long-lived processes. On a host with much memory, V8 otherwise lets the young generation of
+ * each thread grow to about 150 MB. Unlike most of V8's options, this one keeps the compile cache valid.
  */
 export const leanNode = ['--max-semi-space-size=4']
 
