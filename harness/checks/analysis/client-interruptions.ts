@@ -2,7 +2,12 @@
 import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import { sayMs } from '../../time/duration.ts'
-import { isOnFaultedNode, othersWaitedMs, spentOnFaultedNode } from '../tolerances/faulted-node.ts'
+import {
+  isOnFaultedNode,
+  isStallOnFaultedNode,
+  othersWaitedMs,
+  spentOnFaultedNode,
+} from '../tolerances/faulted-node.ts'
 import { onLostBackend } from '../tolerances/lost-backend.ts'
 import { closedPeriods, describeInterruption, type EndpointAnalysis, type ProbeInterruption } from './availability.ts'
 import { causeIn, type Cause } from './causes.ts'
@@ -153,8 +158,6 @@ function ofWrites(view: ScenarioView, stream: Stream, writes: Writes, found: Sta
       spent > 0 && !faulted.some(overlaps) ? 1 + spent : 0,
     )
     const longestMs = mostMsOf(stall) - excused * intervalMs
-    const failures = stream.failures.filter(overlaps)
-    const isOnFaulted = failures.length > 0 && failures.every(one => isOnFaultedNode(view, stream, one))
     return {
       from,
       to,
@@ -167,7 +170,7 @@ function ofWrites(view: ScenarioView, stream: Stream, writes: Writes, found: Sta
       causedBy: latestStartOf(found, from) + skewMs,
       servedAt: from,
       isRefused: false,
-      othersWaitedMs: isOnFaulted ? 0 : undefined,
+      othersWaitedMs: isStallOnFaultedNode(view, stream, stall) ? 0 : undefined,
       describe: () => `no ${writes.thing} was acknowledged for ${sayMs(mostMsOf(stall))}, ${sayPeriodOf(stall)}`,
     }
   })

@@ -138,10 +138,15 @@ function baselineOf(view: ScenarioView, attempts: Attempt[]): Attempt[] {
   return during({ from: -Infinity, to }, attempts).filter(({ end }) => end < to)
 }
 
+/** An attempt that takes longer has waited. */
+export function slowAfterMs(baseline: Attempt[]): number {
+  return promptMs + (medianMs(baseline) || 0)
+}
+
 function clientStream(view: ScenarioView, head: Omit<Stream, 'picksNodes' | 'baseline' | 'failures'>): Stream {
   const { attempts, endpoints } = head
   const baseline = baselineOf(view, attempts)
-  const waitedMs = promptMs + (medianMs(baseline) || 0)
+  const waitedMs = slowAfterMs(baseline)
   const closed = closedPeriods(view, endpoints)
   const failures: Interruption[] = []
   let current: Interruption | undefined

@@ -3,7 +3,16 @@ import type { ScenarioView } from '../../check.ts'
 import { nodesOf } from '../analysis/evidence.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { fewestFailures } from '../analysis/shares.ts'
-import { outlastsPacketLoss, isTotal, totalAfter, type Interruption, type Stream } from '../analysis/streams.ts'
+import { during } from '../analysis/sorted.ts'
+import {
+  hasFailed,
+  outlastsPacketLoss,
+  isTotal,
+  slowAfterMs,
+  totalAfter,
+  type Interruption,
+  type Stream,
+} from '../analysis/streams.ts'
 import type { TimeWindow } from '../analysis/windows.ts'
 import { settlesMs } from './outages.ts'
 
@@ -20,12 +29,27 @@ export function isOnFaultedNode(view: ScenarioView, stream: Stream, interruption
   return stream.endpoints.nodesNeedEachOther && nodes.some(node => node === stream.node)
 }
 
-/** Whether chance explains a streak of failures. The more often a client meets a dead node, the longer its worst is. */
+/** Whether chance explains a streak of failures. */
 export function isBadLuck(stream: Stream, interruption: Interruption): boolean {
-  return (
-    !outlastsPacketLoss(interruption) ||
-    interruption.attempts.length < totalAfter + Math.log2(Math.max(1, stream.failures.length - 2))
-  )
+  return !outlastsPacketLoss(interruption) || isStreakByChance(stream, interruption.attempts.length)
+}
+
+/** Whether a faulted node explains a stall. The writes that waited for its end belong to its streak of failures. */
+export function isStallOnFaultedNode(view: ScenarioView, stream: Stream, { from, to }: TimeWindow): boolean {
+  const failures = stream.failures.filter(one => one.from < to && one.to > from)
+  if (failures.length === 0 || !failures.every(one => isOnFaultedNode(view, stream, one))) return false
+  // Later writes may have been in flight at the last acknowledgement.
+  const lastServed = stream.attempts.findLast(one => !hasFailed(one) && one.end <= from)?.t ?? from
+  const sent = during({ from: lastServed, to }, stream.attempts).filter(({ unsent }) => !unsent)
+  const slowMs = slowAfterMs(stream.baseline)
+  const waited = sent.filter(one => !hasFailed(one) && one.end - one.t > slowMs).length
+  // Only as many writes can wait as the clients have connections, so that number must not grow with earlier failures.
+  return waited < totalAfter && isStreakByChance(stream, waited + sent.filter(hasFailed).length)
+}
+
+/** The more often a client meets a dead node, the longer its worst streak is. */
+function isStreakByChance(stream: Stream, length: number): boolean {
+  return length < totalAfter + Math.log2(Math.max(1, stream.failures.length - 2))
 }
 
 /** The longest outage of all nodes' endpoints together that overlaps this time. */

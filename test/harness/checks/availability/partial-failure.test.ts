@@ -150,6 +150,22 @@ test('writes that a busy client could not send in time say nothing about the clu
   expect([view, { ...view, events }].map(one => judgeScenario(one, [writes])[0]?.verdict)).toEqual(['fail', 'pass'])
 })
 
+/** Only twelve writes are sent, as by twelve connections. */
+const stalled = [
+  { from: 65, to: 65.2 },
+  { from: 65.2, to: 67.4, slowMs: 6000 },
+  { from: 67.4, to: 71, unsent: true as const },
+]
+
+test.each<[string, Served, string]>([
+  ['twelve writes in a row', { writes: stalled }, 'fail'],
+  ['as many, after many single failures', { writes: [...stalled, third(15, 60)] }, 'fail'],
+  ['three, which may all have gone to that node', { writes: stalled, writeEveryMs: 1000 }, 'pass'],
+])('while a node rejoins, a stall that begins with a failed write holds up %s', (_, served, verdict) => {
+  const requests = [{ node: 'n1', from: 10, to: 75 }]
+  expect(verdictOn(recovery, { ...served, eachNode: true, requests }).verdict).toBe(verdict)
+})
+
 test('only a client that picks nodes itself may lose a write with a standby', () => {
   const inFlight = { ...standbyLost, writes: [{ from: 10, to: 11, refused: true as const }] }
   expect(verdictOn('no-write-fails', inFlight)).toMatchObject({ verdict: 'pass', tolerances: ['faulted-node'] })
