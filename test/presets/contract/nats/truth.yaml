@@ -11,13 +11,15 @@ runs:
   partition:
     scenario: any/primary-partitioned
     verdict: passed
-    mayFail: [no-recovery-outage]
+    mayFail: [no-recovery-outage, no-sporadic-read-errors]
     reason: >-
       The majority elects a leader. The old one acknowledges nothing without a quorum, and steps down. There is no
-      pre-vote, so if it has begun an election by the heal, its higher term deposes the new leader (processVoteRequest).
+      pre-vote, so if it has begun an election by the heal, its higher term deposes the new leader (processVoteRequest,
+      processAppendEntryResponse). No server leads until the next election, which may be seconds after the heal.
     source:
       - https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering
       - https://github.com/nats-io/nats-server/blob/v2.9.10/server/raft.go
+      - https://github.com/nats-io/nats-server/blob/v2.15.1/server/raft.go
   tight-limit:
     scenario: any/primary-power-loss
     target: tight-limit.yaml
