@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { z } from 'zod'
 import { AccessError, type Freezer, type Power } from '../../access.ts'
 import { ownDisks } from '../../engine/disks/own-disks.ts'
+import { startNetworkHelper } from '../../engine/network-helper.ts'
 import { dockerContainers, losePowerPath, type Containers } from '../../engine/power.ts'
 import { identityOf } from '../../host/process-identity.ts'
 import { engineCards } from './cards.ts'
@@ -51,7 +52,7 @@ export const engine = {
     const verbs = {
       off: 'take down the links of, and then kill,',
       on: 'start',
-      freeze: 'drop the packets of, and then pause,',
+      freeze: 'pause, and drop the packets of,',
       thaw: 'unpause and reconnect',
       status: 'inspect',
       frozen: 'inspect',
@@ -62,9 +63,30 @@ export const engine = {
     const container = containers[node]
     if (container === undefined) throw new AccessError('missing', `the power driver names no container for ${node}`)
     const disks = ownDisks({ socket, container, folderOf: directory => directory })
-    return { ...enginePower(dockerContainers(socket), container), disks, restarter: dockerRestarter(socket, container) }
+    const { freezer, ...power } = enginePower(dockerContainers(socket), container)
+    return {
+      ...power,
+      freezer: freezer && { ...freezer, freeze: () => freezeTwinNode(socket, container) },
+      disks,
+      restarter: dockerRestarter(socket, container),
+    }
   },
 } satisfies Driver<EngineSettings>
+
+/**
+ * Pauses the node before it drops its packets. A twin may mount shared storage with FUSE, whose requests get no answer
+ * without a network, and the kernel cannot pause a process that waits for one.
+ */
+async function freezeTwinNode(socket: string, name: string): Promise<void> {
+  const containers = dockerContainers(socket)
+  await using helper = await startNetworkHelper(socket, name)
+  await containers.freeze(name)
+  requireMuted(name, await containers.execute(helper.id, ['sh', '-c', mute]))
+}
+
+function requireMuted(name: string, { code, output }: { code: number; output: string }): void {
+  if (code !== 0) throw new Error(`${name} cannot be frozen, because its packets cannot be dropped: ${output.trim()}`)
+}
 
 export function enginePower(containers: Containers, name: string): Power {
   async function status(): Promise<'on' | 'off'> {
@@ -125,9 +147,7 @@ export function enginePower(containers: Containers, name: string): Power {
   const freezer: Freezer = {
     frozen: async () => (await containers.state(name)).frozen,
     async freeze() {
-      const { code, output } = await containers.execute(name, ['sh', '-c', mute])
-      if (code !== 0)
-        throw new Error(`${name} cannot be frozen, because its packets cannot be dropped: ${output.trim()}`)
+      requireMuted(name, await containers.execute(name, ['sh', '-c', mute]))
       await containers.freeze(name)
     },
     async thaw() {
