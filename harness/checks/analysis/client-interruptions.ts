@@ -9,6 +9,7 @@ import {
   spentOnFaultedNode,
 } from '../tolerances/faulted-node.ts'
 import { onLostBackend } from '../tolerances/lost-backend.ts'
+import { settlesMs } from '../tolerances/outages.ts'
 import { closedPeriods, describeInterruption, type EndpointAnalysis, type ProbeInterruption } from './availability.ts'
 import { causeIn, type Cause } from './causes.ts'
 import { faultsOf } from './faults.ts'
@@ -69,7 +70,20 @@ export interface Clients {
 }
 
 export function interruptionsOf(view: ScenarioView, { endpoints, writes }: Clients): ClientInterruption[] {
-  return [...readInterruptions(view, endpoints), ...(writes ? writeInterruptions(view, endpoints, writes) : [])]
+  const stalls = writes ? writeInterruptions(view, endpoints, writes) : []
+  const reads = readInterruptions(view, endpoints).map((one): ClientInterruption =>
+    one.cause === 'recovery' && stalls.some(stall => isPartOfOutage(one, stall)) ? { ...one, cause: 'heal' } : one,
+  )
+  return [...reads, ...stalls]
+}
+
+/**
+ * Whether a shared endpoint was interrupted within the write stall that the fault began. A service that only answers
+ * reads is not back yet, and may have to restart before it can write again.
+ */
+function isPartOfOutage({ stream, from, to }: ClientInterruption, stall: ClientInterruption): boolean {
+  if (stream.node !== undefined || stall.cause !== 'fault') return false
+  return from < stall.from + stall.shortestMs && to <= stall.to + settlesMs
 }
 
 const ofProbeStream = new WeakMap<Stream, ClientInterruption[]>()
