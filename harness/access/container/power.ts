@@ -73,7 +73,7 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
       await shutDownDisks(node)
     },
     on,
-    freezer: freezer && {
+    freezer: {
       ...freezer,
       // A resumed node sends at once, such as a gratuitous ARP, so its network returns first. That needs an open
       // session. Without one, it returns just after the thaw.

@@ -52,7 +52,7 @@ export const engine = {
     const verbs = {
       off: 'take down the links of, and then kill,',
       on: 'start',
-      freeze: 'pause, and drop the packets of,',
+      freeze: 'pause and disconnect',
       thaw: 'unpause and reconnect',
       status: 'inspect',
       frozen: 'inspect',
@@ -66,7 +66,7 @@ export const engine = {
     const { freezer, ...power } = enginePower(dockerContainers(socket), container)
     return {
       ...power,
-      freezer: freezer && { ...freezer, freeze: () => freezeTwinNode(socket, container) },
+      freezer: { ...freezer, freeze: () => freezeTwinNode(socket, container) },
       disks,
       restarter: dockerRestarter(socket, container),
     }
@@ -88,7 +88,7 @@ function requireMuted(name: string, { code, output }: { code: number; output: st
   if (code !== 0) throw new Error(`${name} cannot be frozen, because its packets cannot be dropped: ${output.trim()}`)
 }
 
-export function enginePower(containers: Containers, name: string): Power {
+export function enginePower(containers: Containers, name: string): Power & Required<Pick<Power, 'freezer'>> {
   async function status(): Promise<'on' | 'off'> {
     const { running, pid } = await containers.state(name)
     return running && identityOf(pid) !== undefined ? 'on' : 'off'
