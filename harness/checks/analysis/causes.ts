@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import { settlesMs } from '../tolerances/outages.ts'
 import { healedAt, isReturning } from './expected-outages.ts'
 import { phaseAt } from './phases.ts'
-import type { Stream } from './streams.ts'
+import { hasFailed, type Stream } from './streams.ts'
 import type { TimeWindow } from './windows.ts'
 
 /**
@@ -31,6 +31,26 @@ export function causeIn(
   if (wasServed && hadFailedOver(view, stream, healed) && !isReturning(view, stream, healed))
     return isAtHeal(from) ? 'return' : 'recovery'
   return isAtHeal(from) || total.some(one => isAtHeal(one.from) && spans(one, from, settlesMs)) ? 'heal' : 'recovery'
+}
+
+type Caused = TimeWindow & { stream: Stream; cause: Cause; causedBy: number }
+
+/**
+ * A service that only answers reads is not back from the fault, and may restart once before it can write again. So
+ * this interruption of a shared endpoint belongs to the heal, although it began later.
+ */
+export function restartsToWrite(view: ScenarioView, one: Caused, all: Caused[], { attempts }: Stream): boolean {
+  const { stream, cause, from, to } = one
+  if (cause !== 'recovery' || stream.node !== undefined) return false
+  const healed = healedAt(view, stream, one.causedBy)
+  const isRepeated = all.some(
+    other => other.stream === stream && other.cause === cause && healed <= other.from && other.from < from,
+  )
+  const wasTried = attempts.some(({ t, end }) => t < from && end > healed)
+  const isStalled = attempts.every(
+    write => hasFailed(write) || write.end < healed - settlesMs || write.end > Math.max(from, to - settlesMs),
+  )
+  return !isRepeated && wasTried && isStalled
 }
 
 function spans({ from, to }: TimeWindow, t: number, afterMs = 0): boolean {

@@ -9,9 +9,8 @@ import {
   spentOnFaultedNode,
 } from '../tolerances/faulted-node.ts'
 import { onLostBackend } from '../tolerances/lost-backend.ts'
-import { settlesMs } from '../tolerances/outages.ts'
 import { closedPeriods, describeInterruption, type EndpointAnalysis, type ProbeInterruption } from './availability.ts'
-import { causeIn, type Cause } from './causes.ts'
+import { causeIn, restartsToWrite, type Cause } from './causes.ts'
 import { faultsOf } from './faults.ts'
 import { onsetOf } from './in-flight.ts'
 import { describeGroup, partialOutagesOf } from './interruption-groups.ts'
@@ -70,20 +69,13 @@ export interface Clients {
 }
 
 export function interruptionsOf(view: ScenarioView, { endpoints, writes }: Clients): ClientInterruption[] {
-  const stalls = writes ? writeInterruptions(view, endpoints, writes) : []
-  const reads = readInterruptions(view, endpoints).map((one): ClientInterruption =>
-    one.cause === 'recovery' && stalls.some(stall => isPartOfOutage(one, stall)) ? { ...one, cause: 'heal' } : one,
-  )
-  return [...reads, ...stalls]
-}
-
-/**
- * Whether a shared endpoint was interrupted within the write stall that the fault began. A service that only answers
- * reads is not back yet, and may have to restart before it can write again.
- */
-function isPartOfOutage({ stream, from, to }: ClientInterruption, stall: ClientInterruption): boolean {
-  if (stream.node !== undefined || stall.cause !== 'fault') return false
-  return from < stall.from + stall.shortestMs && to <= stall.to + settlesMs
+  const reads = readInterruptions(view, endpoints)
+  if (!writes) return reads
+  const workload = writeStream(view, endpoints, writes)
+  return [
+    ...reads.map(one => (restartsToWrite(view, one, reads, workload) ? { ...one, cause: 'heal' as const } : one)),
+    ...writeInterruptions(view, endpoints, writes),
+  ]
 }
 
 const ofProbeStream = new WeakMap<Stream, ClientInterruption[]>()

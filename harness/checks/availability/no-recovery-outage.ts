@@ -32,7 +32,7 @@ export function noRecoveryOutage({
     judges: always,
     required: 'after-recovery',
     statement:
-      `Once ${endpoint} has answered for ${sayMs(settlesMs)} after a heal, ` +
+      `Once ${endpoint} has answered for ${sayMs(settlesMs)} after a heal${writes ? ' and a write has succeeded' : ''}, ` +
       'the recovery interrupts no client for longer than the limit.',
     bounds: ['recoveryGapMs', 'recoveryWatchMs'],
     tolerances: [oneInterruption, ...outageTolerances],

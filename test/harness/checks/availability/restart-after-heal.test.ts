@@ -45,6 +45,18 @@ function judge({ silent = [[35, 39]], stalled, paused = [], node }) {
 
 test.each([
   ['writes first succeed after the restart', { stalled: [[10, 39]] }, 'pass'],
+  [
+    'the service restarts twice',
+    {
+      stalled: [[10, 47]],
+      silent: [
+        [35, 39],
+        [43, 47],
+      ],
+    },
+    'fail',
+  ],
+  ['the clients paused during the fault', { stalled: [[10, 39]], paused: [[15, 25]] }, 'pass'],
   ['writes succeeded before the restart', { stalled: [[10, 31]] }, 'fail'],
   [
     'the restart interrupts the writes a second time',
