@@ -1,6 +1,6 @@
 # Haywire and the programs that it calls. `haywire container` builds and runs this image; see docs/results/ci.md.
-# BASE must be Debian 13 or newer, which has Compose v2, with Node 24 and npm.
-ARG BASE=node:24-trixie-slim
+# BASE must be Debian 13 or newer, which has Compose v2, with Node 26 and npm.
+ARG BASE=node:26-trixie-slim
 FROM ${BASE}
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \

@@ -1,21 +1,21 @@
 #!/usr/bin/env node
-// Starts the `haywire` command under Node 24, whichever Node version runs this file, and passes on its exit status.
+// Starts the `haywire` command under Node 26, whichever Node version runs this file, and passes on its exit status.
 import { existsSync } from 'node:fs'
 import { endLike, runChild } from '../bootstrap/child.mjs'
 import {
   ensureHome,
   findFile,
-  findNode24,
+  findNode,
   keepCompiledCode,
-  lacksNode24,
+  lacksNode,
   packageRoot,
   skipShellRc,
-} from '../bootstrap/node24.mjs'
+} from '../bootstrap/node.mjs'
 
 // A checkout runs from source. An installed package has only compiled code.
 const source = `${packageRoot}app/cli/main.ts`
 const main = existsSync(source) ? source : `${packageRoot}dist/app/cli/main.js`
-const node = findNode24()
+const node = findNode()
 ensureHome()
 keepCompiledCode()
 skipShellRc()
@@ -28,7 +28,7 @@ if (!findFile('commander')) {
   )
   process.exitCode = 3
 } else if (!node) {
-  process.stderr.write(lacksNode24)
+  process.stderr.write(lacksNode)
   process.exitCode = 3
 } else if (node === process.execPath) {
   // Make it look as if Node had been started with that file.

@@ -1,7 +1,7 @@
-// Runs the npm scripts from a fresh clone: installs the packages if needed, then runs scripts/NAME.ts under Node 24.
-// This file itself works with Node 20 and no packages.
+// Runs the npm scripts from a fresh clone: installs the packages if needed, then runs scripts/NAME.ts under Node 26.
+// This file itself needs no packages, and also works with an older Node.
 import { runChild, endLike } from './child.mjs'
-import { ensureHome, findNode24, keepCompiledCode, lacksNode24, packageRoot, skipShellRc } from './node24.mjs'
+import { ensureHome, findNode, keepCompiledCode, lacksNode, packageRoot, skipShellRc } from './node.mjs'
 import { readIfThere, whyStale } from './packages.mjs'
 
 /** In ms. */
@@ -14,11 +14,11 @@ keepCompiledCode()
 skipShellRc()
 const stale = whyStale(readIfThere('package-lock.json'), readIfThere('node_modules/.package-lock.json'))
 const failure = stale && (await install(stale))
-const node = findNode24()
+const node = findNode()
 if (failure) process.exitCode = failure
 else if (node) endLike(await runChild(node, [`scripts/${name}.ts`, ...args]))
 else {
-  process.stderr.write(lacksNode24)
+  process.stderr.write(lacksNode)
   process.exitCode = 3
 }
 

@@ -81,7 +81,6 @@ const knownHosts = 'known-hosts'
 /** Generates this twin's keys and password, readable only by their owner. */
 export function makeKeys(dir: string): { hostKey: string; password: string } {
   mkdirSync(dir, { recursive: true, mode: 0o700 })
-  // Use ECDSA, as ssh2 1.17 writes unreadable Ed25519 keys now and then (13 of 3000; ECDSA: 0 of 3000).
   const host = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
   const user = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
   secret(dir, 'host-key', host.private)

@@ -1,7 +1,7 @@
 // Makes the processes that tests start cheap, however Vitest was started.
 import { spawnSync } from 'node:child_process'
 import { delimiter, dirname } from 'node:path'
-import { keepCompiledCode, skipShellRc } from '../bootstrap/node24.mjs'
+import { keepCompiledCode, skipShellRc } from '../bootstrap/node.mjs'
 import { findProgram } from '../harness/host/programs.ts'
 
 export function setup(): void {

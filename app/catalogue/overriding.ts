@@ -4,8 +4,7 @@ export function overriding<T extends object>(original: T, members: Partial<T>): 
   return new Proxy(original, {
     get(_, key) {
       const member: unknown = Reflect.get(Object.hasOwn(members, key) ? members : original, key)
-      // Not `bind`: in Node 24, `await using` refuses a bound function.
-      return typeof member === 'function' ? (...args: unknown[]): unknown => member.apply(original, args) : member
+      return typeof member === 'function' ? member.bind(original) : member
     },
   })
 }

@@ -31,7 +31,7 @@ export function containerCommand(): Command {
     )
     .option('--copy <path>', 'also copy this file or folder, such as ~/.ssh or node_modules (repeatable)', collect, [])
     .option('--image <name>', "use this image instead of building Haywire's Dockerfile")
-    .addOption(new Option('--base <image>', 'build on this image instead of node:24-trixie-slim').conflicts('image'))
+    .addOption(new Option('--base <image>', 'build on this image instead of node:26-trixie-slim').conflicts('image'))
     .option('--socket <path>', "the engine's socket on its own host (default: /var/run/docker.sock)")
     .action(async (words: string[], options: Options) => {
       const inputs = inputsOf(words, options, { folder: process.cwd(), home: homedir(), environment: process.env })

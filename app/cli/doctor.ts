@@ -4,7 +4,7 @@ import { ExitError, exitCodes } from '../exit.ts'
 import { examineAndFix } from './doctor/fix.ts'
 import { needsOfTargets, needsWithoutContainers } from './doctor/for-targets.ts'
 import { describeExamined, examine, fixCommand, hostFitnessOf, type Examined } from './doctor/need.ts'
-import { browserNeed, needs } from './doctor/needs.ts'
+import { browserNeed, needs, nodeNeed } from './doctor/needs.ts'
 import { thisHost, type Host } from './doctor/packages.ts'
 import { withVmNeeds } from './doctor/vm.ts'
 import { collect } from './options.ts'
@@ -65,7 +65,8 @@ async function doctor({
 
 function forMachines({ name, without, finding }: Examined, host: Host): Record<string, unknown> {
   return {
-    name,
+    // Programs find an entry by its name, so Node's keeps the one that it was released with.
+    name: name === nodeNeed.name ? 'Node 24' : name,
     state: finding.state,
     what: finding.what,
     optional: without !== undefined,

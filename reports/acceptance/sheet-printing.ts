@@ -1,7 +1,5 @@
 // The print settings of a spreadsheet: one page wide, with the head row, the document and a number on every page.
-import type { Blob } from 'node:buffer'
-import type { Stream } from 'node:stream'
-import type { Feature } from 'write-excel-file/node'
+import type { Feature, FileContent } from 'write-excel-file/node'
 import {
   getOrderOfSiblings,
   insertElementMarkupAccordingToOrderOfSiblings,
@@ -17,7 +15,7 @@ const sheetFile = 'xl/worksheets/sheet{id}.xml'
 /** Excel refuses a footer of more than 255 characters, in which an ampersand is doubled. */
 const longestDocument = 100
 
-export function printSettings({ paper, document }: Printing): Feature<Stream | Buffer | Blob> {
+export function printSettings({ paper, document }: Printing): Feature<FileContent | string> {
   const name = oneLine(document.slice(0, longestDocument)).replaceAll('&', '&&')
   const elements = [
     '<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr>',

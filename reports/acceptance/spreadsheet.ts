@@ -31,12 +31,9 @@ function cellOf(value: Value = ''): CellObject {
   if (typeof value === 'number') return { type: Number, value, align: 'left', alignVertical: 'top' }
   const text = plain([value].flat().join('\n'))
   const fitting = text.length > longestCell ? `${text.slice(0, longestCell - 1).toWellFormed()}…` : text
-  // Excel reads _x0041_ as “A” unless the underscore is escaped.
-  const escaped = fitting.replaceAll(/_(?=x[\da-f]{4}_)/gi, '_x005F_')
   return {
     type: String,
-    // The library indexes texts in a plain object, so that “constructor” would damage the file.
-    value: escaped in Object.prototype ? `${escaped} ` : escaped,
+    value: fitting,
     // With the format Text, “=1+1” and “5.10” also survive an edit of the cell.
     format: '@',
     wrap: true,

@@ -25,6 +25,7 @@ export const programs: Record<string, string> = {
 export const debianPackages: string[] = [
   ...new Set(Object.values(programs)),
   'chromium-headless-shell',
+  'libatomic1',
   'fonts-dejavu-core',
   'fonts-wqy-microhei',
   // For the licence texts to which the other packages refer.

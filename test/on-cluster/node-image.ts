@@ -1,4 +1,4 @@
-// Builds a substitute for node:24-trixie-slim without a registry, from the base image and this machine's Node and npm.
+// Builds a substitute for node:26-trixie-slim without a registry, from the base image and this machine's Node and npm.
 import { cpSync, mkdirSync, mkdtempDisposableSync, realpathSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,6 +15,7 @@ ARG REGISTRY
 ENV NODE_EXTRA_CA_CERTS=/etc/npm-ca.pem npm_config_registry=\${REGISTRY}
 RUN find /etc/apt -type f -path '*sources*' -exec sed -i s/bookworm/trixie/g {} + \\
  && echo force-unsafe-io > /etc/dpkg/dpkg.cfg.d/unsafe-io \\
+ && apt-get update && apt-get install --yes --no-install-recommends libatomic1 \\
  && ln -s ../lib/npm/bin/npm-cli.js /usr/local/bin/npm
 `
 

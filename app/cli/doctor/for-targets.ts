@@ -6,10 +6,10 @@ import { readTargetFile } from '../../targets/target-file.ts'
 import { findTwin } from '../../targets/twins.ts'
 import { kernelNeeds } from './kernel.ts'
 import type { Prerequisite } from './need.ts'
-import { composeNeed, engineNeeds, needs } from './needs.ts'
+import { composeNeed, engineNeeds, needs, nodeNeed } from './needs.ts'
 import { withVmNeeds } from './vm.ts'
 
-const ofEveryRun = ['Node 24', 'Java', 'a clean start']
+const ofEveryRun = [nodeNeed.name, 'Java', 'a clean start']
 const ofContainers = [...[...engineNeeds, ...kernelNeeds].map(({ name }) => name), 'disk', 'free subnets']
 const programOfDriver: Record<string, string> = { ipmi: 'ipmitool', libvirt: 'virsh' }
 

@@ -47,8 +47,10 @@ export const composeNeed: Prerequisite = {
     ),
 }
 
+export const nodeNeed: Prerequisite = { name: 'Node 26', check: node }
+
 export const needs: Prerequisite[] = [
-  { name: 'Node 24', check: node },
+  nodeNeed,
   ...engineNeeds,
   { name: 'openssl', check: async () => program('openssl', ['version'], ['openssl']) },
   browserNeed,

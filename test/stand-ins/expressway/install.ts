@@ -122,7 +122,7 @@ for (const [i, { name, address, disk }] of nodes.entries()) {
     sipDomain,
   }
   writeFileSync(`${etc}/installation.json`, JSON.stringify(installation, null, 2))
-  const program = `${process.execPath} --disable-warning=ExperimentalWarning ${import.meta.dirname}/node.ts`
+  const program = `${process.execPath} ${import.meta.dirname}/node.ts`
   // Exit 9 is a shutdown: the machine stands still until its power is switched off and on.
   writeFileSync(
     `${disk}/sbin/expressway`,

@@ -27,19 +27,17 @@ export function staleReads(versions: Version[]): Anomaly[] {
   )
   const isStale = (read: RegisterOperation | undefined, stored: number): boolean =>
     read !== undefined && stored < (newestBefore(read.invoked)?.invoked ?? -Infinity)
-  return (
-    versions
-      // If any read of a version is stale, its last one is.
-      .filter(({ lastRead, storedBy }) => isStale(lastRead, storedBy))
-      .flatMap(version =>
-        version.reads
-          .filter(read => isStale(read, version.storedBy))
-          .map((read): Anomaly => {
-            const missed = newestBefore(read.invoked)
-            return { kind: 'stale', last: read, missed, proof: [originOf(version), missed, read] }
-          }),
-      )
-  )
+  return versions
+    // If any read of a version is stale, its last one is.
+    .filter(({ lastRead, storedBy }) => isStale(lastRead, storedBy))
+    .flatMap(version =>
+      version.reads
+        .filter(read => isStale(read, version.storedBy))
+        .map((read): Anomaly => {
+          const missed = newestBefore(read.invoked)
+          return { kind: 'stale', last: read, missed, proof: [originOf(version), missed, read] }
+        }),
+    )
 }
 
 /**

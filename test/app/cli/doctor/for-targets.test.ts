@@ -20,8 +20,8 @@ test.each([
 })
 
 test.each([
-  [{}, ['Node 24']],
-  [{ checks: { status: { page: 'http://NODE/', expect: ['OK'] } } }, ['Node 24', 'Chromium']],
+  [{}, ['Node 26']],
+  [{ checks: { status: { page: 'http://NODE/', expect: ['OK'] } } }, ['Node 26', 'Chromium']],
 ])('a cluster that is reached by SSH, with %j, requires %j', (more, names) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-test-'))
   const file = join(folder.path, 'target.yaml')

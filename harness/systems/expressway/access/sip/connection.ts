@@ -44,7 +44,7 @@ function openTcp({ host, port, transport }: PeerPort, receiver: Receiver, signal
     if (signal.aborted) giveUp()
     signal.addEventListener('abort', giveUp, { once: true })
     let waiting: Buffer = Buffer.alloc(0)
-    socket.on('data', data => {
+    socket.on('data', (data: Buffer) => {
       waiting = Buffer.concat([waiting, data])
       try {
         for (let first = firstIn(waiting); first; first = firstIn(waiting)) {

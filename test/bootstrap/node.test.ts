@@ -1,4 +1,4 @@
-// A Node 24 that cannot strip types, as distributions build it, hands over to npm's build or says why it cannot.
+// A Node 26 that cannot strip types, as distributions build it, hands over to npm's build or says why it cannot.
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -19,6 +19,6 @@ test.for([
     mkdirSync(dirname(join(root, file)), { recursive: true })
     writeFileSync(join(root, file), text, { mode: 0o755 })
   }
-  const words = ['--no-experimental-strip-types', join(root, 'bin/haywire.mjs')]
+  const words = ['--no-strip-types', join(root, 'bin/haywire.mjs')]
   expect(spawnSync(process.execPath, words, { encoding: 'utf8' })).toMatchObject(expected)
 })

@@ -1,4 +1,4 @@
-// Finds Node 24, which the code needs for type stripping and `await using`: this process, or the one from npm.
+// Finds Node 26 with type stripping: this process, or the one from npm.
 import { existsSync } from 'node:fs'
 import * as nodeModule from 'node:module'
 import { homedir } from 'node:os'
@@ -7,16 +7,16 @@ import { fileURLToPath } from 'node:url'
 
 export const packageRoot = fileURLToPath(new URL('..', import.meta.url))
 
-const isRecent = Number(process.versions.node.split('.')[0]) >= 24
+const isRecent = Number(process.versions.node.split('.')[0]) >= 26
 
-export const lacksNode24 =
+export const lacksNode =
   (isRecent
     ? `haywire: a checkout runs from TypeScript source, but this build of Node ${process.version} cannot strip types, `
-    : `haywire: Node 24 or newer is required, but this is ${process.version}, `) +
-  `and npm has no build for ${process.platform}-${process.arch}. Install Node 24 from nodejs.org.\n`
+    : `haywire: Node 26 or newer is required, but this is ${process.version}, `) +
+  `and npm has no build for ${process.platform}-${process.arch}. Install Node 26 from nodejs.org.\n`
 
-/** Returns the path of Node 24, or undefined before `npm ci` and if npm has no build for this machine. */
-export function findNode24() {
+/** Returns the path of Node 26, or undefined before `npm ci` and if npm has no build for this machine. */
+export function findNode() {
   // Some distributions build Node without type stripping. That is enough only for the compiled package.
   if (isRecent && process.features.typescript) return process.execPath
   const isEnough = isRecent && !existsSync(`${packageRoot}app/cli/main.ts`)
