@@ -242,14 +242,15 @@ const types: Record<string, string> = {
 
 function pageFiles(): Map<string, string> {
   const folder = join(import.meta.dirname, 'page')
-  // Despite its name, this file of the library is a self-contained ES module.
+  // This build of the library is self-contained, but only declares a variable. The page imports it as a module.
+  const exported = 'const Format = IntlMessageFormat.default\nexport { Format as IntlMessageFormat }'
   const library = join(
     dirname(createRequire(import.meta.url).resolve('intl-messageformat')),
     'intl-messageformat.iife.js',
   )
   return new Map([
     ...readdirSync(folder).map((name): [string, string] => [name, readFileSync(join(folder, name), 'utf8')]),
-    ['intl-messageformat.js', readFileSync(library, 'utf8')],
+    ['intl-messageformat.js', `${readFileSync(library, 'utf8')}\n${exported}`],
   ])
 }
 
