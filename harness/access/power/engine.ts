@@ -66,7 +66,7 @@ export const engine = {
     const { freezer, ...power } = enginePower(dockerContainers(socket), container)
     return {
       ...power,
-      freezer: { ...freezer, freeze: () => freezeTwinNode(socket, container) },
+      freezer: { ...freezer, freeze: (signal: AbortSignal) => freezeTwinNode(socket, container, signal) },
       disks,
       restarter: dockerRestarter(socket, container),
     }
@@ -77,9 +77,10 @@ export const engine = {
  * Pauses the node before it drops its packets. A twin may mount shared storage with FUSE, whose requests get no answer
  * without a network, and the kernel cannot pause a process that waits for one.
  */
-async function freezeTwinNode(socket: string, name: string): Promise<void> {
+async function freezeTwinNode(socket: string, name: string, signal: AbortSignal): Promise<void> {
   const containers = dockerContainers(socket)
   await using helper = await startNetworkHelper(socket, name)
+  signal.throwIfAborted()
   await containers.freeze(name)
   requireMuted(name, await containers.execute(helper.id, ['sh', '-c', mute]))
 }
