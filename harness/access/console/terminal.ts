@@ -2,6 +2,7 @@
 import iconv from 'iconv-lite'
 import { AccessError } from '../../access.ts'
 import type { Channel } from '../transport.ts'
+import { tableOf } from './encoding.ts'
 import { beforeLastMessages } from './log-lines.ts'
 import { Screen, type Shown } from './screen.ts'
 
@@ -44,7 +45,7 @@ export class Terminal {
     this.#channel = channel
     this.#encoding = encoding
     for (const stream of [channel, channel.stderr]) {
-      const decoder = iconv.getDecoder(encoding)
+      const decoder = iconv.getDecoder(tableOf(encoding))
       stream.on('data', (bytes: Buffer) => {
         this.#bytes += bytes.length
         if (this.#isFlooded) this.close()
@@ -62,8 +63,9 @@ export class Terminal {
 
   /** Types on an empty screen. */
   type(keys: string, { isCommand = false } = {}): void {
-    const bytes = iconv.encode(keys, this.#encoding)
-    if (iconv.decode(bytes, this.#encoding) !== keys)
+    const table = tableOf(this.#encoding)
+    const bytes = iconv.encode(keys, table)
+    if (iconv.decode(bytes, table) !== keys)
       throw new AccessError('missing', `${this.name}: the text to type has a character that ${this.#encoding} lacks`)
     if (isCommand) this.#bytes = 0
     this.#hasTypedCommand ||= isCommand

@@ -247,6 +247,11 @@ test('a log message is judged only if the command reads a log', async () => {
   expect(results.map(({ answer }) => answer)).toEqual([true, null, null, true, true])
 })
 
+test.each(['latin1', 'ISO-8859-1', 'ISO_8859-9'])('a console in %s may send 8-bit control codes', async encoding => {
+  const commands = { go: [Buffer.from('\x9B32mactiv\xE9\x9B0m\n', 'latin1')] }
+  expect((await deviceWith({ commands, console: { encoding } }).read(go)).text).toBe('activé')
+})
+
 test('`encoding` applies to what is read and typed', async () => {
   const fault = '\xB9\xCA\xD5\xCF'
   const printed = ['HA ', ...Array.from(fault, byte => [Buffer.from(byte, 'latin1'), 1]).flat(), '\n']
