@@ -41,8 +41,7 @@ let restore: (() => void) | undefined
 
 /** Suspends NODE_USE_ENV_PROXY, for a user's code in a process that needs the proxy later, for the webhook. */
 export function suspendNodeProxy(): Disposable {
-  // Node has this function since 24.14.
-  if (suspensions++ === 0) restore = hasProxy() ? http.setGlobalProxyFromEnv?.(noProxy) : undefined
+  if (suspensions++ === 0) restore = hasProxy() ? http.setGlobalProxyFromEnv(noProxy) : undefined
   return { [Symbol.dispose]: () => void (--suspensions === 0 && restore?.()) }
 }
 

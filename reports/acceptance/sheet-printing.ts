@@ -1,6 +1,7 @@
 // The print settings of a spreadsheet: one page wide, with the head row, the document and a number on every page.
 import type { Feature, FileContent } from 'write-excel-file/node'
 import {
+  escapeXString,
   getOrderOfSiblings,
   insertElementMarkupAccordingToOrderOfSiblings,
   sanitizeTextContent,
@@ -21,7 +22,7 @@ export function printSettings({ paper, document }: Printing): Feature<FileConten
     '<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr>',
     '<pageMargins left="0.4" right="0.4" top="0.5" bottom="0.6" header="0.3" footer="0.3"/>',
     `<pageSetup paperSize="${paperSizes[paper]}" orientation="landscape" fitToWidth="1" fitToHeight="0"/>`,
-    `<headerFooter><oddFooter>${sanitizeTextContent(`&L${name}&C&A&R&P / &N`)}</oddFooter></headerFooter>`,
+    `<headerFooter><oddFooter>${sanitizeTextContent(`&L${escapeXString(name)}&C&A&R&P / &N`)}</oddFooter></headerFooter>`,
   ]
   const order = getOrderOfSiblings(sheetFile, 'worksheet') ?? []
   const insert = (xml: string, element: string): string =>

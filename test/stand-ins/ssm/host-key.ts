@@ -7,7 +7,6 @@ const keyFile = onDisk('/etc/ssm/host_key')
 
 export function hostKey(): string {
   if (!existsSync(keyFile)) {
-    // Not Ed25519: ssh2 cannot read about one in 256 of the Ed25519 keys that it generates.
     const key = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
     writeFileSync(keyFile, key.private, { mode: 0o600 })
     writeFileSync(`${keyFile}.pub`, `${key.public}\n`)

@@ -49,7 +49,7 @@ for (const [i, node] of nodes.entries()) {
 }
 lab('machine', 'mnvm', `${here}/boot`)
 furnish('mnvm', passwords.vm)
-const hypervisor = spawn(process.execPath, ['--no-warnings', `${here}/hypervisor.ts`], {
+const hypervisor = spawn(process.execPath, [`${here}/hypervisor.ts`], {
   detached: true,
   stdio: ['ignore', 'inherit', 'inherit'],
 })

@@ -129,7 +129,7 @@ export class Zsha {
 
   private runVm(order: Order) {
     const drawn = ['-name', `guest=${managementVm.domain}`, '-drive', 'file=/opt/smp/mngt/mnvm.img,format=qcow2']
-    const program = ['--no-warnings', `${import.meta.dirname}/qemu.ts`, JSON.stringify(order), ...drawn]
+    const program = [`${import.meta.dirname}/qemu.ts`, JSON.stringify(order), ...drawn]
     const vm = spawn(process.execPath, program, {
       argv0: emulator,
       stdio: ['ignore', 'inherit', 'inherit'],
