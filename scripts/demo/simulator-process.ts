@@ -3,10 +3,10 @@
 import { mkdtempDisposableSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { aborted } from 'node:util'
 import { isAlive, type ProcessIdentity } from '../../harness/host/process-identity.ts'
 import { registeredRuns } from '../../harness/host/run-registry.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
+import { aborted, limited } from '../../harness/time/deadline.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 import { startOnLoopback } from '../../test/stand-ins/ssm/loopback.ts'
 import type { Defect } from '../../test/stand-ins/ssm/settings.ts'
@@ -25,12 +25,14 @@ process.channel?.unref()
 async function serve(): Promise<void> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-simulator-'))
   process.env.XDG_STATE_HOME = folder.path
+  using start = limited(startLimitMs, released.signal)
   await using simulator = await startOnLoopback(folder.path, {
     broken: process.argv[2] as Defect | '',
-    signal: AbortSignal.any([released.signal, AbortSignal.timeout(startLimitMs)]),
+    signal: start.signal,
   })
   tell({ folder: folder.path, target: simulator.target })
-  await aborted(released.signal, simulator)
+  // Not Node's `util.aborted`, whose wait is garbage-collected together with the simulator.
+  await aborted(released.signal).catch(() => undefined)
   await guardiansEnd()
 }
 

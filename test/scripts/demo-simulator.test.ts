@@ -18,6 +18,7 @@ test('it serves its VIP with a valid certificate, and is gone after its parent',
   expect(target.simulator).toBe(true)
   expect(await serverAt(target.vip, target, untilEnd())).toMatchObject({ serves: true })
 
+  child.send('collect garbage')
   child.disconnect()
   await once(child, 'exit')
   expect(existsSync(started.folder)).toBe(false)
@@ -31,7 +32,8 @@ test('it says why it cannot start', async () => {
 })
 
 async function start(env: NodeJS.ProcessEnv): Promise<{ child: ChildProcess; started: Started }> {
-  const child = fork('scripts/demo/simulator-process.ts', [''], { env, execArgv: [] })
+  const execArgv = ['--expose-gc', '--import', 'data:text/javascript,process.on("message", () => gc())']
+  const child = fork('scripts/demo/simulator-process.ts', [''], { env, execArgv })
   onTestFinished(() => void child.kill())
   const [started] = (await once(child, 'message')) as [Started]
   return { child, started }
