@@ -1,8 +1,7 @@
 // A channel as a terminal: it takes keys, and acts on what the screen has shown for long enough.
-import iconv from 'iconv-lite'
 import { AccessError } from '../../access.ts'
 import type { Channel } from '../transport.ts'
-import { tableOf } from './encoding.ts'
+import { decoderFor, encoded } from './encoding.ts'
 import { beforeLastMessages } from './log-lines.ts'
 import { Screen, type Shown } from './screen.ts'
 
@@ -45,7 +44,7 @@ export class Terminal {
     this.#channel = channel
     this.#encoding = encoding
     for (const stream of [channel, channel.stderr]) {
-      const decoder = iconv.getDecoder(tableOf(encoding))
+      const decoder = decoderFor(encoding)
       stream.on('data', (bytes: Buffer) => {
         this.#bytes += bytes.length
         if (this.#isFlooded) this.close()
@@ -63,9 +62,8 @@ export class Terminal {
 
   /** Types on an empty screen. */
   type(keys: string, { isCommand = false } = {}): void {
-    const table = tableOf(this.#encoding)
-    const bytes = iconv.encode(keys, table)
-    if (iconv.decode(bytes, table) !== keys)
+    const bytes = encoded(keys, this.#encoding)
+    if (!bytes)
       throw new AccessError('missing', `${this.name}: the text to type has a character that ${this.#encoding} lacks`)
     if (isCommand) this.#bytes = 0
     this.#hasTypedCommand ||= isCommand
