@@ -9,6 +9,9 @@ import { ping } from '../../../harness/probes/ping.ts'
 import { endpointTrials } from '../../../harness/systems/generic/endpoint-trials.ts'
 import { notedEndpoints } from '../../../harness/systems/generic/noted-endpoints.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
+import { missingPrograms } from '../../../scripts/test-programs.ts'
+
+const noPing = missingPrograms(['ping'])
 
 afterEach(() => void vi.unstubAllEnvs())
 
@@ -17,7 +20,7 @@ function targetWith(endpoint: string): GenericTarget {
   return readTargetText(Buffer.from(file), 'lab.yaml') as GenericTarget
 }
 
-test('an address that answers is served, with the caveat that this proves little', async () => {
+test.skipIf(noPing)('an address that answers is served, with the caveat that this proves little', async () => {
   const target = targetWith('ping://127.0.0.1')
   expect(await endpointTrials(target)[0]!.whyClosed()).toBeUndefined()
   expect(endpointCaveatsOf(notedEndpoints(target)).map(({ says }) => says)).toEqual([
