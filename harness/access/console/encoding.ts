@@ -11,13 +11,33 @@ const standards = {
   cp28599: /^(iso88599|(csiso)?latin5|l5|isoir148|turkish8?)$/,
 }
 
-/** Also like a browser, it reads these parts of an encoding, but does not write them. */
-const extensions: Record<string, () => Map<string, Buffer>> = {
+/** iconv-lite decodes these parts of an encoding, but does not encode them. */
+const extensions: Extension[] = [
   // JIS X 0212. iconv-lite would put some of its characters in Microsoft's rows, which Unix programs do not have.
-  eucjp: () => new Map(charactersAt(codesOf([0x8f], 0xa1, 0xfe), 'eucjp')),
+  { table: 'eucjp', prefix: [0x8f], firstRow: 0xa1, lastRow: 0xfe, isUsual: () => true },
   // HKSCS. If a character is also in Big5 itself, that code is the usual one.
-  big5: () => new Map(charactersAt(codesOf([], 0x87, 0xa0), 'big5').filter(([text]) => !exactly(text, 'big5'))),
+  {
+    table: 'big5',
+    prefix: [],
+    firstRow: 0x87,
+    lastRow: 0xa0,
+    isUsual: (text, code) => !losslessly(text, 'big5') && !hkscsDuplicates.includes(code.readUint16BE()),
+  },
+]
+
+/** HKSCS has two codes for these ten characters, and glibc accepts only the other one. */
+const hkscsDuplicates = [0x8fcc, 0x9244, 0x92c8, 0x9644, 0x96ed, 0x9f66, 0x9fd8, 0xa063, 0xa0d5, 0xa0e4]
+
+interface Extension {
+  table: string
+  /** a code is this prefix, its row and one more byte */
+  prefix: number[]
+  firstRow: number
+  lastRow: number
+  isUsual: (text: string, code: Buffer) => boolean
 }
+
+const knownCodes = new Map<Extension, Map<string, Buffer>>()
 
 export function decoderFor(encoding: string): { write(bytes: Buffer): string } {
   return iconv.getDecoder(tableOf(encoding))
@@ -26,11 +46,12 @@ export function decoderFor(encoding: string): { write(bytes: Buffer): string } {
 /** Returns nothing if the encoding lacks one of the characters. */
 export function encoded(text: string, encoding: string): Buffer | undefined {
   const table = tableOf(encoding)
-  const extension = Object.entries(extensions).find(([name]) => iconv.getCodec(name) === iconv.getCodec(table))?.[1]
-  if (!extension || !/\P{ASCII}/u.test(text)) return exactly(text, table)
-  const codes = extension()
+  // All names of an encoding give the same codec.
+  const extension = extensions.find(one => iconv.getCodec(one.table) === iconv.getCodec(table))
+  if (!extension) return losslessly(text, table)
+  const codes = knownCodes.getOrInsertComputed(extension, codesOf)
   // HKSCS has one code for some pairs of a letter and an accent.
-  const parts = text.split(/(?!\p{M})/u).map(part => codes.get(part) ?? exactly(part, table))
+  const parts = text.split(/(?!\p{M})/u).map(part => codes.get(part) ?? losslessly(part, table))
   return parts.every(part => part !== undefined) ? Buffer.concat(parts) : undefined
 }
 
@@ -39,22 +60,18 @@ function tableOf(encoding: string): string {
   return Object.entries(standards).find(([, names]) => names.test(name))?.[0] ?? encoding
 }
 
-function exactly(text: string, table: string): Buffer | undefined {
+function losslessly(text: string, table: string): Buffer | undefined {
   const bytes = iconv.encode(text, table)
   return iconv.decode(bytes, table) === text ? bytes : undefined
 }
 
-/** Every code in these rows, which are numbered by the byte after the prefix. */
-function codesOf(prefix: number[], firstRow: number, lastRow: number): Buffer[] {
-  return Array.from({ length: (lastRow - firstRow + 1) * 256 }, (_, index) =>
-    Buffer.from([...prefix, firstRow + Math.floor(index / 256), index % 256]),
-  )
-}
-
-/** In reverse, so that a map keeps the first code of a character that has two. */
-function charactersAt(codes: Buffer[], table: string): [string, Buffer][] {
+function codesOf({ table, prefix, firstRow, lastRow, isUsual }: Extension): Map<string, Buffer> {
+  const codes = new Map<string, Buffer>()
+  for (let row = firstRow; row <= lastRow; row += 1)
+    for (let cell = 0x40; cell <= 0xfe; cell += 1) {
+      const code = Buffer.from([...prefix, row, cell])
+      const text = iconv.decode(code, table)
+      if (!text.includes('\uFFFD') && isUsual(text, code)) codes.set(text, code)
+    }
   return codes
-    .map((code): [string, Buffer] => [iconv.decode(code, table), code])
-    .filter(([text]) => !text.includes('\uFFFD'))
-    .toReversed()
 }

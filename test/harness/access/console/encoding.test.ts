@@ -7,6 +7,7 @@ test.for([
   ['eucjp', '鄧', '8fe2c7'],
   ['big5', 'a哋故', '61925dac47'],
   ['Big5-HKSCS', 'ÊÊ\u0304𨋢', '886688629df2'],
+  ['big5', '覩蠏', 'a0d48fb6'],
   ['gbk', '故障', 'b9cad5cf'],
   ['EUC-JP', 'a한', undefined],
   ['big5', '한', undefined],
