@@ -51,8 +51,20 @@ export function encoded(text: string, encoding: string): Buffer | undefined {
   if (!extension) return losslessly(text, table)
   const codes = knownCodes.getOrInsertComputed(extension, codesOf)
   // HKSCS has one code for some pairs of a letter and an accent.
-  const parts = text.split(/(?!\p{M})/u).map(part => codes.get(part) ?? losslessly(part, table))
+  const parts = charactersOf(text).map(part => codes.get(part) ?? losslessly(part, table))
   return parts.every(part => part !== undefined) ? Buffer.concat(parts) : undefined
+}
+
+/** Names the first character that the encoding lacks, if there is one. */
+export function whyNotTypable(text: string, encoding = 'utf8'): string | undefined {
+  if (encoded(text, encoding)) return undefined
+  const lacking = charactersOf(text).find(character => !encoded(character, encoding))
+  return `the console's encoding ${encoding} lacks ${JSON.stringify(lacking)}`
+}
+
+/** Each with its accents. */
+function charactersOf(text: string): string[] {
+  return text.split(/(?!\p{M})/u)
 }
 
 function tableOf(encoding: string): string {

@@ -13,6 +13,11 @@ export interface Shown {
 const pieceLength = 1000
 /** Stands for a tab, which the terminal would turn into spaces. A user's pattern may expect the tab. */
 const tab = '\u2409'
+/**
+ * These 8-bit codes start a control string, which would hide all text up to the next escape sequence. They are usually
+ * text in another encoding, such as the second byte of UTF-8's `ß` read as Latin-1.
+ */
+const stringStarts = /[\u0090\u0098\u009D-\u009F]/g
 const alternateScreens = new Set<unknown>([47, 1047, 1049])
 
 export class Screen {
@@ -56,7 +61,8 @@ export class Screen {
   add(text: string): void {
     for (let at = 0; at < text.length; at += pieceLength) {
       this.#unwritten += 1
-      this.#terminal.write(text.slice(at, at + pieceLength).replaceAll('\t', tab), () => {
+      const piece = text.slice(at, at + pieceLength)
+      this.#terminal.write(piece.replaceAll('\t', tab).replaceAll(stringStarts, '\uFFFD'), () => {
         if (this.#terminal.buffer.active.baseY > 0) this.#saveAboveCursor()
         this.#unwritten -= 1
         if (this.isCurrent) this.#onChange()

@@ -1,6 +1,7 @@
 // Nodes without a Unix shell: refuses what could not work on them, and shows the actions that cannot be tried.
+import { whyNotTypable } from '../../../access/console/encoding.ts'
 import { ifUnixShell } from '../../../access/console/errors.ts'
-import { expectsText, goesToShell, longForm, saySource } from '../../../source.ts'
+import { expectsText, goesToConsole, goesToShell, longForm, saySource } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
 import { dataNodesOf, hasConsole, hasShell, type TargetNode } from '../../../target/target.ts'
 import type { Feature } from '../feature.ts'
@@ -36,12 +37,22 @@ export const appliances: Feature = {
     const advice = hasConsole(bare) ? `. ${ifUnixShell}` : ''
     for (const path of scriptsIn(target)) wrong(path, `needs a Unix shell, which ${bare.name} does not have${advice}`)
   },
-  trials: ({ nodes, onNodes }) =>
+  trials: target =>
     (['stop', 'start', 'reboot'] as const).flatMap(key => {
-      const action = onNodes[key]
-      if (action === undefined || (typeof action === 'string' && nodes.every(hasShell))) return []
-      return { key: `onNodes.${key}` as const, see: async () => `not run now: ${saySource(action)}` }
+      const action = target.onNodes[key]
+      if (action === undefined || (typeof action === 'string' && target.nodes.every(hasShell))) return []
+      return { key: `onNodes.${key}` as const, see: async () => sayNotRun(action, target) }
     }),
+}
+
+/** Throws if a console could not be sent the command. */
+function sayNotRun(action: SourceLike, target: GenericTarget): string {
+  const source = longForm(action)
+  for (const node of dataNodesOf(target.nodes).filter(one => goesToConsole(source, target, one))) {
+    const why = whyNotTypable(source.command ?? '', node.console.encoding)
+    if (why) throw new Error(`it cannot be typed on ${node.name}, because ${why}`)
+  }
+  return `not run now: ${saySource(action)}`
 }
 
 /** Whether the file has commands that this node's console could not serve, and none in a form that is meant for one. */

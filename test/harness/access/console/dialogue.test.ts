@@ -252,6 +252,23 @@ test.each(['latin1', 'ISO-8859-1', 'ISO_8859-9'])('a console in %s may send 8-bi
   expect((await deviceWith({ commands, console: { encoding } }).read(go)).text).toBe('activé')
 })
 
+test.each([0x90, 0x98, 0x9d, 0x9e, 0x9f])('the byte %i of another encoding hides no text', async byte => {
+  const printed = ['HA ok\nport1 ', Buffer.from([0xc3, byte]), ' down\nport2 \x1B[32mup\x1B[0m\n']
+  const device = deviceWith({ commands: { go: printed }, console: { encoding: 'latin1' } })
+  expect(await device.read({ ...go, expect: ['HA ok'], absent: ['down'] })).toMatchObject({
+    answer: false,
+    text: 'HA ok\nport1 Ã\uFFFD down\nport2 up',
+  })
+})
+
+test('no line of a script is typed if the encoding lacks one of its characters', async () => {
+  const device = deviceWith({ commands: { shutdown: [] }, console: { encoding: 'euc-jp' } })
+  await expect(device.read({ command: 'shutdown\ndescription 한\nno shutdown' }, true)).rejects.toThrow(
+    `fw: nothing was typed, because the console's encoding euc-jp lacks "한"`,
+  )
+  expect(device.typed).toBe('')
+})
+
 test('`encoding` applies to what is read and typed', async () => {
   const fault = '\xB9\xCA\xD5\xCF'
   const printed = ['HA ', ...Array.from(fault, byte => [Buffer.from(byte, 'latin1'), 1]).flat(), '\n']

@@ -228,3 +228,14 @@ test('only silence or a known role means that a node has no upstream', async () 
     codes.push((await askAbout(access, 'a', onNodes.replicatesFrom, { ...asking, reads: new Map() })).code)
   expect(codes).toEqual([0, 0, 0, 0, 125])
 })
+
+test('checking finds an action that cannot be typed, although it does not run it', async () => {
+  using a = await startAppliance(() => 'active, in sync')
+  const target = targetWith([consoleOf(a, { encoding: 'latin1' })], {
+    onNodes: { ...status, stop: 'halt', start: 'resume €' },
+  })
+  const findings = await inspectTarget(target, { found: () => undefined, signal: untilEnd() })
+  expect(findings.filter(({ works }) => !works).map(({ told }) => told)).toEqual([
+    `it cannot be typed on a, because the console's encoding latin1 lacks "€"`,
+  ])
+})
