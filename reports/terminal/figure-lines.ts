@@ -11,6 +11,8 @@ import { otherOutagesIn } from '../run-file.ts'
 
 /** Of more outages of one kind, only the longest get a line of their own. */
 const mostLines = 4
+/** The lengths of the others share one line, which has room for this many. */
+const mostLengths = 10
 
 type Outage = RunVerdict['outages'][number]
 
@@ -59,7 +61,8 @@ function otherOutageLines({ outages }: RunVerdict): string[] {
 function linesFor<T extends { ms: number }>(longestFirst: T[], lineFor: (outage: T) => string): string[] {
   const rest = longestFirst.slice(mostLines).map(({ ms }) => precise(ms))
   const lines = longestFirst.slice(0, mostLines).map(lineFor)
-  return rest.length === 0 ? lines : [...lines, `and ${rest.length} more, in the report: ${rest.join(', ')}`]
+  const lengths = rest.length > mostLengths ? `${rest[0]} or shorter` : rest.join(', ')
+  return rest.length === 0 ? lines : [...lines, `and ${rest.length} more, in the report: ${lengths}`]
 }
 
 /** A partition is injected as one `isolate` on each node, but to the reader it is one fault. */

@@ -18,8 +18,8 @@ test.for([
   expect(figureLines(measured)).toEqual([`outage: ${said}`])
 })
 
-test('every outage is in the summary', () => {
-  const outages = [7, 6, 5, 4, 3, 2, 1, 0].map((seconds): Outage => ({
+function linesForOutagesOf(lengthsS) {
+  const outages = lengthsS.map((seconds): Outage => ({
     ...times,
     id: `f${seconds}`,
     fault: 'power-off',
@@ -28,9 +28,18 @@ test('every outage is in the summary', () => {
     ms: seconds * 1000,
   }))
   const events = [...begin.map(event => ({ ...event, bounds: { outageMs: 9000 } })), ended]
-  expect(figureLines(judged(events, run('pass'), { ...glossary, measure: () => ({ outages }) }))).toEqual([
+  return figureLines(judged(events, run('pass'), { ...glossary, measure: () => ({ outages }) }))
+}
+
+test('every outage is in the summary', () => {
+  expect(linesForOutagesOf([7, 6, 5, 4, 3, 2, 1, 0])).toEqual([
     'longest of 8 outages: 7.00 s ± 10 ms after power-off on n7 (limit 9 s)',
     ...[6, 5, 4, 3].map(n => `shorter outage: ${n}.00 s ± 10 ms after power-off on n${n} (limit 9 s)`),
     'and 2 more, in the report: 2.00 s, 1.00 s',
   ])
+})
+
+test("a suite's many short outages are counted", () => {
+  const lengthsS = Array.from({ length: 16 }, (_, index) => 8 - index / 2)
+  expect(linesForOutagesOf(lengthsS).at(-1)).toBe('and 11 more, in the report: 5.50 s or shorter')
 })
