@@ -12,11 +12,12 @@ import type { ExpectOptions } from '../../shared/expectations.ts'
 import { readSystemHealth, type SystemHealth } from '../access/pages/system-health.ts'
 import { anyOf, usual, type SsmWord } from '../labels.ts'
 import type { SsmParts } from './parts.ts'
-import { NotObserved } from '../../../time/eventually.ts'
+import { milliseconds } from '../../../time/duration.ts'
+import { NotObserved, type PollResult } from '../../../time/eventually.ts'
 import { Unreadable } from '../../../unreadable.ts'
 import { changed } from '../facts/values.ts'
-import { otherWording, placeOf } from '../parse/wording.ts'
-import { degradedSentence, normalSentence } from '../readings/high-availability.ts'
+import { otherWording } from '../parse/wording.ts'
+import { untilDocumented, withDocumentedSentence } from './page-sentence.ts'
 
 interface Window {
   way: Way
@@ -136,26 +137,16 @@ export async function expectPage(
   const parts = Object.entries(page).map(([part, value]) => ({ part, value, reading: readingOf[part] ?? 'ha-page' }))
   const watched = parts.filter(({ reading }) => unwatched[reading] === undefined)
   const expected: Partially<HaPage> = Object.fromEntries(watched.map(({ part, value }) => [part, value]))
+  const read = async (signal: AbortSignal): Promise<PollResult<HaPage>> =>
+    shows(withDocumentedSentence(await ssm.gui.haPage(signal), expected), expected)
+  const endsAt = performance.now() + milliseconds(wait.within ?? '0s')
   return ssm.story.expect(message('step.high-availability-status-at-vip', 'High Availability Status at the VIP'), {
     check: 'gui-as-documented',
     needs: (watched.length > 0 ? watched : parts).map(({ reading }) => reading),
     expected: say(expected),
     every: '500ms',
     ...wait,
-    look: async signal => shows(withDocumentedSentence(await ssm.gui.haPage(signal), expected), expected),
-  })
-}
-
-/** A documented sentence is recognized by its words. Only the other documented sentence contradicts it. */
-function withDocumentedSentence(page: HaPage, { message: wanted }: Partially<HaPage>): HaPage {
-  const sentences = [normalSentence, degradedSentence]
-  if (!sentences.some(sentence => sentence === wanted)) return page
-  return changed(page, {
-    message: said => {
-      const documented = sentences.filter(sentence => placeOf(sentence, said) >= 0)
-      if (documented.length > 0) return documented.join(' ')
-      throw otherWording("the sentence beside the cluster's state", `it says ${JSON.stringify(said)}`)
-    },
+    look: signal => untilDocumented(read, endsAt, signal),
   })
 }
 

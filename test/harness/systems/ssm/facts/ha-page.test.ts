@@ -36,6 +36,21 @@ test.for([
   expect(await outcomeOf(story => expectPage({ story, cluster, gui } as never, expected))).toBe(outcome)
 })
 
+test.for([
+  [degradedSentence, 'pass'],
+  ['The standby is not replicating', 'pass in part'],
+])('an undocumented sentence that is followed by %j: %s', async ([later = '', outcome]) => {
+  const pages = await Promise.all(
+    ['The standby is not replicating', later].map(shown =>
+      pageIn('simulator failed over', text => (text === degradedSentence ? shown : text)),
+    ),
+  )
+  const gui = { haPage: async () => (pages.length > 1 ? pages.shift() : pages[0]) }
+  const expected = degradedPage(cluster as never, survivor as never)
+  const ssm = { cluster, gui }
+  expect(await outcomeOf(story => expectPage({ ...ssm, story } as never, expected, { within: '4s' }))).toBe(outcome)
+})
+
 test.for(Object.values(haPageFacts))('the example of $name reads it', async fact => {
   for (const name of ['simulator healthy', 'twin degraded'])
     expect(await pageIn(name, undefined, { [fact.name]: exampleOf(fact) })).toEqual(await pageIn(name))

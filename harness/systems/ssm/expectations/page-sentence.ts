@@ -1,0 +1,57 @@
+// Judges the sentence beside the cluster's state on the High Availability Status page.
+import type { Partially } from '../../../scenario/steps/matching.ts'
+import { eventually, type PollResult } from '../../../time/eventually.ts'
+import { Unreadable } from '../../../unreadable.ts'
+import type { HaPage } from '../access/pages/high-availability.ts'
+import { changed } from '../facts/values.ts'
+import { otherWording, placeOf } from '../parse/wording.ts'
+import { degradedSentence, normalSentence } from '../readings/high-availability.ts'
+
+const fact = 'ha-sentence'
+/** Corosync takes 7 s to give a server up, and the page follows. A sentence that lasts this long is another wording. */
+const passingMs = 15_000
+/** The end of a step's time is left unused, so that an aborted reading cannot make the step late. */
+const reserveMs = 3000
+
+/** A documented sentence is recognized by its words. Only the other documented sentence contradicts it. */
+export function withDocumentedSentence(page: HaPage, { message: wanted }: Partially<HaPage>): HaPage {
+  const sentences = [normalSentence, degradedSentence]
+  if (!sentences.some(sentence => sentence === wanted)) return page
+  return changed(page, {
+    message: said => {
+      const documented = sentences.filter(sentence => placeOf(sentence, said) >= 0)
+      if (documented.length > 0) return documented.join(' ')
+      const other = otherWording("the sentence beside the cluster's state", `it says ${JSON.stringify(said)}`)
+      throw new Unreadable(other.message, { fact, isLeftOut: true })
+    },
+  })
+}
+
+/**
+ * The page can show a lost heartbeat before the cluster has given the server up, with an undocumented sentence. So if
+ * only that is left out, the page is read again for a while. This never turns a good reading into a failure.
+ */
+export async function untilDocumented(
+  read: (signal: AbortSignal) => Promise<PollResult<HaPage>>,
+  endsAt: number,
+  signal: AbortSignal,
+): Promise<PollResult<HaPage>> {
+  const first = await read(signal)
+  const leftMs = Math.min(passingMs, Math.round(endsAt - reserveMs - performance.now()))
+  if (!first.satisfied || !lacksSentence(first) || leftMs <= 0) return first
+  const readAgain = async (until: AbortSignal): Promise<PollResult<PollResult<HaPage>>> => {
+    const next = await read(until)
+    return { value: next, satisfied: next.satisfied && !lacksSentence(next), observed: next.observed }
+  }
+  return eventually('the page has its documented sentence', readAgain, {
+    within: `${leftMs}ms`,
+    every: '500ms',
+    signal,
+  })
+    .then(({ value }) => value)
+    .catch(() => first)
+}
+
+function lacksSentence({ leftOut = [] }: PollResult<HaPage>): boolean {
+  return leftOut.some(one => one.fact === fact)
+}
