@@ -29,29 +29,25 @@ export function withDocumentedSentence(page: HaPage, { message: wanted }: Partia
 
 /**
  * The page can show a lost heartbeat before the cluster has given the server up, with an undocumented sentence. So if
- * only that is left out, the page is read again for a while. This never turns a good reading into a failure.
+ * only that is left out, the page is read again for a while. The last reading counts, even if it is wrong.
  */
 export async function untilDocumented(
   read: (signal: AbortSignal) => Promise<PollResult<HaPage>>,
   endsAt: number,
   signal: AbortSignal,
 ): Promise<PollResult<HaPage>> {
-  const first = await read(signal)
+  let last = await read(signal)
   const leftMs = Math.min(passingMs, Math.round(endsAt - reserveMs - performance.now()))
-  if (!first.satisfied || !lacksSentence(first) || leftMs <= 0) return first
-  const readAgain = async (until: AbortSignal): Promise<PollResult<PollResult<HaPage>>> => {
-    const next = await read(until)
-    return { value: next, satisfied: next.satisfied && !lacksSentence(next), observed: next.observed }
+  if (!lacksOnlySentence(last) || leftMs <= 0) return last
+  const readAgain = async (until: AbortSignal): Promise<PollResult<HaPage>> => {
+    last = await read(until)
+    return { ...last, satisfied: !lacksOnlySentence(last) }
   }
-  return eventually('the page has its documented sentence', readAgain, {
-    within: `${leftMs}ms`,
-    every: '500ms',
-    signal,
-  })
-    .then(({ value }) => value)
-    .catch(() => first)
+  const waiting = { within: `${leftMs}ms`, every: '500ms', signal } as const
+  await eventually('the page has its documented sentence', readAgain, waiting).catch(() => undefined)
+  return last
 }
 
-function lacksSentence({ leftOut = [] }: PollResult<HaPage>): boolean {
-  return leftOut.some(one => one.fact === fact)
+function lacksOnlySentence({ satisfied, leftOut = [] }: PollResult<HaPage>): boolean {
+  return satisfied && leftOut.some(one => one.fact === fact)
 }

@@ -38,6 +38,7 @@ test.for([
 
 test.for([
   [degradedSentence, 'pass'],
+  [normalSentence, 'fail'],
   ['The standby is not replicating', 'pass in part'],
 ])('an undocumented sentence that is followed by %j: %s', async ([later = '', outcome]) => {
   const pages = await Promise.all(
