@@ -41,14 +41,15 @@ export const appliances: Feature = {
     (['stop', 'start', 'reboot'] as const).flatMap(key => {
       const action = target.onNodes[key]
       if (action === undefined || (typeof action === 'string' && target.nodes.every(hasShell))) return []
-      return { key: `onNodes.${key}` as const, see: async () => sayNotRun(action, target) }
+      return { key: `onNodes.${key}` as const, see: async () => sayNotRun(key, action, target) }
     }),
 }
 
-/** Throws if a console could not be sent the command. */
-function sayNotRun(action: SourceLike, target: GenericTarget): string {
+/** Throws if a console could not be sent the command. A node with its own command does not get this one. */
+function sayNotRun(key: string, action: SourceLike, target: GenericTarget): string {
   const source = longForm(action)
-  for (const node of dataNodesOf(target.nodes).filter(one => goesToConsole(source, target, one))) {
+  for (const node of dataNodesOf(target.nodes)) {
+    if (key in ownCommandsOf(node) || !goesToConsole(source, target, node)) continue
     const why = whyNotTypable(source.command ?? '', node.console.encoding)
     if (why) throw new Error(`it cannot be typed on ${node.name}, because ${why}`)
   }

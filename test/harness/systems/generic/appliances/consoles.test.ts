@@ -239,3 +239,11 @@ test('checking finds an action that cannot be typed, although it does not run it
     `it cannot be typed on a, because the console's encoding latin1 lacks "€"`,
   ])
 })
+
+test('a node with its own action need not be able to type the shared one', async () => {
+  using a = await startAppliance(() => 'active, in sync')
+  const node = { ...consoleOf(a, { encoding: 'latin1' }), onNodes: { stop: 'halt', start: 'resume' } }
+  const target = targetWith([node], { onNodes: { ...status, stop: 'halt', start: 'resume €' } })
+  const findings = await inspectTarget(target, { found: () => undefined, signal: untilEnd() })
+  expect(findings.filter(({ works }) => !works)).toEqual([])
+})
