@@ -13,7 +13,7 @@ export async function signedPageStill(page: Page, runDir: string): Promise<Buffe
   await page.setViewportSize({ width: 720, height: 400 })
   await page.goto(pathToFileURL(html).href)
   let heading = ''
-  for (const block of await page.locator('body > *').elementHandles()) {
+  for (const block of await page.locator('body > :not(.closing), .closing > *').elementHandles()) {
     const is = (selector: string): Promise<boolean> =>
       block.evaluate((element, wanted) => (element as Element).matches(wanted), selector)
     const text = (await block.textContent()) ?? ''
@@ -21,6 +21,8 @@ export async function signedPageStill(page: Page, runDir: string): Promise<Buffe
     if (!sections.includes(heading) && !(await is('svg')))
       await block.evaluate(element => (element as Element).remove())
   }
+  const shown = await page.locator('h2').allTextContents()
+  if (shown.join() !== sections.join()) throw new Error(`the picture would show only: ${shown.join(', ')}`)
   return sharp(await page.screenshot({ fullPage: true }))
     .png({ palette: true, dither: 0 })
     .toBuffer()
