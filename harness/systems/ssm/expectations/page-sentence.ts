@@ -1,6 +1,8 @@
 // Judges the sentence beside the cluster's state on the High Availability Status page.
+import { setTimeout as pause } from 'node:timers/promises'
 import type { Partially } from '../../../scenario/steps/matching.ts'
-import { eventually, type PollResult } from '../../../time/eventually.ts'
+import { limited } from '../../../time/deadline.ts'
+import type { PollResult } from '../../../time/eventually.ts'
 import { Unreadable } from '../../../unreadable.ts'
 import type { HaPage } from '../access/pages/high-availability.ts'
 import { changed } from '../facts/values.ts'
@@ -12,6 +14,7 @@ const fact = 'ha-sentence'
 const passingMs = 15_000
 /** The end of a step's time is left unused, so that an aborted reading cannot make the step late. */
 const reserveMs = 3000
+const pauseMs = 500
 
 /** A documented sentence is recognized by its words. Only the other documented sentence contradicts it. */
 export function withDocumentedSentence(page: HaPage, { message: wanted }: Partially<HaPage>): HaPage {
@@ -29,22 +32,28 @@ export function withDocumentedSentence(page: HaPage, { message: wanted }: Partia
 
 /**
  * The page can show a lost heartbeat before the cluster has given the server up, with an undocumented sentence. So if
- * only that is left out, the page is read again for a while. The last reading counts, even if it is wrong.
+ * only that is left out, the page is read again for a while. The last reading counts, even if it is wrong or fails.
  */
 export async function untilDocumented(
   read: (signal: AbortSignal) => Promise<PollResult<HaPage>>,
   endsAt: number,
   signal: AbortSignal,
 ): Promise<PollResult<HaPage>> {
+  let readSince = performance.now()
   let last = await read(signal)
-  const leftMs = Math.min(passingMs, Math.round(endsAt - reserveMs - performance.now()))
-  if (!lacksOnlySentence(last) || leftMs <= 0) return last
-  const readAgain = async (until: AbortSignal): Promise<PollResult<HaPage>> => {
-    last = await read(until)
-    return { ...last, satisfied: !lacksOnlySentence(last) }
+  const stopsAt = Math.min(performance.now() + passingMs, endsAt - reserveMs)
+  // A reading that is cut short would leave a half-loaded page as the evidence.
+  const hasTimeToRead = (): boolean => performance.now() - readSince + pauseMs < stopsAt - performance.now()
+  using limit = limited(Math.max(0, stopsAt - performance.now()), signal)
+  try {
+    while (lacksOnlySentence(last) && hasTimeToRead()) {
+      await pause(pauseMs, undefined, { signal: limit.signal })
+      readSince = performance.now()
+      last = await read(limit.signal)
+    }
+  } catch (error) {
+    if (!limit.expired) throw error
   }
-  const waiting = { within: `${leftMs}ms`, every: '500ms', signal } as const
-  await eventually('the page has its documented sentence', readAgain, waiting).catch(() => undefined)
   return last
 }
 

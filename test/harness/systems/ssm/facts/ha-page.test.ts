@@ -1,9 +1,12 @@
 // The High Availability page is judged by its states and servers. Its sentence counts only if it is a documented one.
 import { expect, test } from 'vitest'
+import { NoPage } from '../../../../../harness/access/browser/tab.ts'
 import { expectPage } from '../../../../../harness/systems/ssm/expectations/pages.ts'
 import { degradedPage } from '../../../../../harness/systems/ssm/expectations/shown.ts'
 import { haPageFacts } from '../../../../../harness/systems/ssm/facts/ha-page.ts'
 import { degradedSentence, normalSentence } from '../../../../../harness/systems/ssm/readings/high-availability.ts'
+import { aborted } from '../../../../../harness/time/deadline.ts'
+import type { Duration } from '../../../../../harness/time/duration.ts'
 import { exampleOf, outcomeOf, pageIn } from './recorded.ts'
 
 const server = (name: string, addresses: Record<string, string>) => ({
@@ -36,20 +39,39 @@ test.for([
   expect(await outcomeOf(story => expectPage({ story, cluster, gui } as never, expected))).toBe(outcome)
 })
 
-test.for([
-  [degradedSentence, 'pass'],
-  [normalSentence, 'fail'],
-  ['The standby is not replicating', 'pass in part'],
-])('an undocumented sentence that is followed by %j: %s', async ([later = '', outcome]) => {
-  const pages = await Promise.all(
-    ['The standby is not replicating', later].map(shown =>
-      pageIn('simulator failed over', text => (text === degradedSentence ? shown : text)),
-    ),
-  )
-  const gui = { haPage: async () => (pages.length > 1 ? pages.shift() : pages[0]) }
+const undocumented = 'The standby is not replicating'
+const pageWith = (changes: Record<string, string>) => pageIn('simulator failed over', text => changes[text] ?? text)
+
+async function afterUndocumentedSentence(
+  later: (signal: AbortSignal) => Promise<unknown>,
+  within: Duration = '20s',
+): Promise<string> {
+  const first = [await pageWith({ [degradedSentence]: undocumented })]
+  const gui = { haPage: async (signal: AbortSignal) => first.shift() ?? later(signal) }
   const expected = degradedPage(cluster as never, survivor as never)
-  const ssm = { cluster, gui }
-  expect(await outcomeOf(story => expectPage({ ...ssm, story } as never, expected, { within: '4s' }))).toBe(outcome)
+  return outcomeOf(story => expectPage({ cluster, gui, story } as never, expected, { within }))
+}
+
+test.for([
+  [{}, 'pass'],
+  [{ [degradedSentence]: normalSentence }, 'fail'],
+  [{ '⚠ Degraded': 'Impaired' }, 'unknown'],
+] as const)('an undocumented sentence that is followed by %j: %s', async ([changes, outcome]) => {
+  const later = await pageWith(changes)
+  expect(await afterUndocumentedSentence(async () => later)).toBe(outcome)
+})
+
+test('a page that stops loading after an undocumented sentence does not pass', async () => {
+  await expect(afterUndocumentedSentence(() => Promise.reject(new NoPage('http 500')))).rejects.toThrow('http 500')
+})
+
+test('an undocumented sentence that stays is left out', async () => {
+  const later = await pageWith({ [degradedSentence]: undocumented })
+  expect(await afterUndocumentedSentence(async () => later, '4s')).toBe('pass in part')
+})
+
+test('a reading that the wait for the sentence cuts short fails nothing', async () => {
+  expect(await afterUndocumentedSentence(aborted, '4s')).toBe('pass in part')
 })
 
 test.for(Object.values(haPageFacts))('the example of $name reads it', async fact => {
