@@ -31,7 +31,7 @@ function linesForOutagesOf(lengthsS) {
   return figureLines(judged(events, run('pass'), { ...glossary, measure: () => ({ outages }) }))
 }
 
-test('every outage is in the summary', () => {
+test('the summary lists the longest outages, and gives the lengths of a few more', () => {
   expect(linesForOutagesOf([7, 6, 5, 4, 3, 2, 1, 0])).toEqual([
     'longest of 8 outages: 7.00 s ± 10 ms after power-off on n7 (limit 9 s)',
     ...[6, 5, 4, 3].map(n => `shorter outage: ${n}.00 s ± 10 ms after power-off on n${n} (limit 9 s)`),

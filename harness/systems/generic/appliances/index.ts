@@ -37,23 +37,25 @@ export const appliances: Feature = {
     const advice = hasConsole(bare) ? `. ${ifUnixShell}` : ''
     for (const path of scriptsIn(target)) wrong(path, `needs a Unix shell, which ${bare.name} does not have${advice}`)
   },
-  trials: target =>
-    (['stop', 'start', 'reboot'] as const).flatMap(key => {
+  trials(target) {
+    const shown = (['stop', 'start', 'reboot'] as const).flatMap(key => {
       const action = target.onNodes[key]
       if (action === undefined || (typeof action === 'string' && target.nodes.every(hasShell))) return []
-      return { key: `onNodes.${key}` as const, see: async () => sayNotRun(key, action, target) }
-    }),
+      return { key: `onNodes.${key}` as const, see: async () => `not run now: ${saySource(action)}` }
+    })
+    const problems = usesIn(target).flatMap(use => (use.purpose === 'action' ? untypableIn(use, target) : []))
+    if (problems.length === 0) return shown
+    return [...shown, { key: 'console.encoding', see: () => Promise.reject(new Error(problems.join('\n'))) }]
+  },
 }
 
-/** Throws if a console could not be sent the command. A node with its own command does not get this one. */
-function sayNotRun(key: string, action: SourceLike, target: GenericTarget): string {
-  const source = longForm(action)
-  for (const node of dataNodesOf(target.nodes)) {
-    if (key in ownCommandsOf(node) || !goesToConsole(source, target, node)) continue
-    const why = whyNotTypable(source.command ?? '', node.console.encoding)
-    if (why) throw new Error(`it cannot be typed on ${node.name}, because ${why}`)
-  }
-  return `not run now: ${saySource(action)}`
+/** Names each console whose encoding lacks a character of the command or of an answer. */
+function untypableIn({ path, source, nodes }: Use, target: GenericTarget): string[] {
+  const typed = [source.command, ...Object.values(source.answers ?? {})].filter(text => typeof text === 'string')
+  return nodes.flatMap(node => {
+    const why = goesToConsole(source, target, node) && whyNotTypable(typed.join('\n'), node.console.encoding)
+    return why ? `\`${path.join('.')}\` cannot be typed on ${node.name}, because ${why}` : []
+  })
 }
 
 /** Whether the file has commands that this node's console could not serve, and none in a form that is meant for one. */
@@ -70,6 +72,7 @@ function usesIn({ nodes, onNodes, onWitnesses, services, versionCommand, checks,
   const witnesses = nodes.filter(({ role }) => role === 'witness')
   const use = (key: string, purpose: Use['purpose'], source: SourceLike | undefined, on = members): Use[] =>
     source === undefined ? [] : [{ path: key.split('.'), purpose, source: longForm(source), nodes: on }]
+  const withoutOwn = (key: string): TargetNode[] => members.filter(node => !(key in ownCommandsOf(node)))
   const named = ({ on }: NamedCheck): TargetNode[] =>
     Array.isArray(on) ? nodes.filter(({ name }) => on.includes(name)) : members
   return [
@@ -80,7 +83,7 @@ function usesIn({ nodes, onNodes, onWitnesses, services, versionCommand, checks,
     ...use('onNodes.uptime', 'value', onNodes.uptime),
     ...use('onNodes.replicatesFrom', 'value', onNodes.replicatesFrom),
     ...(['stop', 'start', 'afterBoot', 'reboot'] as const).flatMap(key =>
-      use(`onNodes.${key}`, 'action', onNodes[key]),
+      use(`onNodes.${key}`, 'action', onNodes[key], withoutOwn(key)),
     ),
     ...nodes.flatMap((node, index) =>
       (['whole', 'stop', 'start', 'afterBoot'] as const).flatMap(key =>

@@ -229,14 +229,19 @@ test('only silence or a known role means that a node has no upstream', async () 
   expect(codes).toEqual([0, 0, 0, 0, 125])
 })
 
-test('checking finds an action that cannot be typed, although it does not run it', async () => {
+test.for([
+  ['onNodes.start', { start: 'resume €' }, undefined],
+  ['onNodes.start', { start: { command: 'resume', answers: { Currency: '€' } } }, undefined],
+  ['onNodes.afterBoot', { afterBoot: 'resume €' }, undefined],
+  ['nodes.0.onNodes.start', {}, { stop: 'halt', start: 'resume €' }],
+] as const)('checking finds that %s cannot be typed, although it does not run it: %j', async ([key, shared, own]) => {
   using a = await startAppliance(() => 'active, in sync')
-  const target = targetWith([consoleOf(a, { encoding: 'latin1' })], {
-    onNodes: { ...status, stop: 'halt', start: 'resume €' },
+  const target = targetWith([{ ...consoleOf(a, { encoding: 'latin1' }), ...(own && { onNodes: own }) }], {
+    onNodes: { ...status, stop: 'halt', start: 'resume', ...shared },
   })
   const findings = await inspectTarget(target, { found: () => undefined, signal: untilEnd() })
   expect(findings.filter(({ works }) => !works).map(({ told }) => told)).toEqual([
-    `it cannot be typed on a, because the console's encoding latin1 lacks "€"`,
+    `\`${key}\` cannot be typed on a, because the console's encoding latin1 lacks "€"`,
   ])
 })
 
