@@ -14,7 +14,7 @@ import { awaitBoot, isOff, type FencedNodes } from './fenced-nodes.ts'
 import type { HealReport } from './heal.ts'
 import { noted, openFaults, type BootPhase, type JournalBoot } from './journal.ts'
 import { bootLimitMs, faultLimitMs } from './limits.ts'
-import { runSource, timeoutOf } from '../source.ts'
+import { requireTypable, runSource, timeoutOf } from '../source.ts'
 import type { SourceLike } from '../target/keys/source.ts'
 
 /** SSH answers before a boot has finished. A unit may wait for the cluster itself, so the wait has a limit. */
@@ -56,6 +56,8 @@ export class AfterBoot {
 
   /** Journals the boots of the healthy cluster, once. No fault may be injected until this has succeeded. */
   async begin(signal: AbortSignal): Promise<void> {
+    const { target } = this.#parts.access
+    for (const node of this.#nodes) requireTypable('afterBoot', afterBootOf(target, node), node, target)
     this.#begun ??= Promise.all(
       this.#nodes.map(async node => this.#journal(node, 'ready', await this.#bootOf(node, signal, patientTimeoutMs))),
     ).catch((error: unknown) => {

@@ -33,7 +33,7 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
   run(command: string, options: CommandOptions = {}): Promise<CommandResult> {
     return this.#inTurn(command, options, async signal => {
       // Half a script could leave the device half changed.
-      const why = whyNotTypable(command, this.#settings.encoding)
+      const why = whyNotTypable(command, answersIn(options), this.#settings.encoding)
       if (why) throw new AccessError('missing', `${this.#connection.name}: nothing was typed, because ${why}`)
       const started = performance.now()
       const session = await this.#readySession(options, signal)

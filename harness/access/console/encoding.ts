@@ -1,5 +1,6 @@
 // Converts between text and the bytes of a console's encoding.
 import iconv from 'iconv-lite'
+import type { Answer } from './answers.ts'
 
 /**
  * Like a browser, iconv-lite takes these names for Windows code pages. Those have printable characters where a terminal
@@ -55,8 +56,13 @@ export function encoded(text: string, encoding: string): Buffer | undefined {
   return parts.every(part => part !== undefined) ? Buffer.concat(parts) : undefined
 }
 
-/** Names the first character that the encoding lacks, if there is one. */
-export function whyNotTypable(text: string, encoding = 'utf8'): string | undefined {
+/**
+ * Names the first character that the encoding lacks, if there is one. It leaves out a secret, and the answer to a
+ * question that this console could not show.
+ */
+export function whyNotTypable(command: string, answers: Answer[], encoding = 'utf8'): string | undefined {
+  const needed = answers.filter(({ question, isSecret }) => !isSecret && encoded(question, encoding))
+  const text = [command, ...needed.map(answer => answer.text)].join('\n')
   if (encoded(text, encoding)) return undefined
   const lacking = charactersOf(text).find(character => !encoded(character, encoding))
   return `the console's encoding ${encoding} lacks ${JSON.stringify(lacking)}`

@@ -1,7 +1,6 @@
 // Nodes without a Unix shell: refuses what could not work on them, and shows the actions that cannot be tried.
-import { whyNotTypable } from '../../../access/console/encoding.ts'
 import { ifUnixShell } from '../../../access/console/errors.ts'
-import { expectsText, goesToConsole, goesToShell, longForm, saySource } from '../../../source.ts'
+import { expectsText, goesToShell, longForm, saySource, whyUntypable } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
 import { dataNodesOf, hasConsole, hasShell, type TargetNode } from '../../../target/target.ts'
 import type { Feature } from '../feature.ts'
@@ -43,19 +42,14 @@ export const appliances: Feature = {
       if (action === undefined || (typeof action === 'string' && target.nodes.every(hasShell))) return []
       return { key: `onNodes.${key}` as const, see: async () => `not run now: ${saySource(action)}` }
     })
-    const problems = usesIn(target).flatMap(use => (use.purpose === 'action' ? untypableIn(use, target) : []))
+    const problems = usesIn(target)
+      .filter(({ purpose }) => purpose === 'action')
+      .flatMap(({ path, source, nodes }) =>
+        nodes.flatMap(({ name }) => whyUntypable(path.join('.'), source, name, target) ?? []),
+      )
     if (problems.length === 0) return shown
     return [...shown, { key: 'console.encoding', see: () => Promise.reject(new Error(problems.join('\n'))) }]
   },
-}
-
-/** Names each console whose encoding lacks a character of the command or of an answer. */
-function untypableIn({ path, source, nodes }: Use, target: GenericTarget): string[] {
-  const typed = [source.command, ...Object.values(source.answers ?? {})].filter(text => typeof text === 'string')
-  return nodes.flatMap(node => {
-    const why = goesToConsole(source, target, node) && whyNotTypable(typed.join('\n'), node.console.encoding)
-    return why ? `\`${path.join('.')}\` cannot be typed on ${node.name}, because ${why}` : []
-  })
 }
 
 /** Whether the file has commands that this node's console could not serve, and none in a form that is meant for one. */

@@ -4,7 +4,7 @@ import type { Fault, FaultKind } from '../../../fault.ts'
 import { faultStep, takes } from '../../../fault-step.ts'
 import { killProcess, killProcessKind, killProcessWith, plannedKill } from '../../../faults/process/kill-process.ts'
 import { onService } from '../services.ts'
-import { runSource, saySource, describeSource } from '../../../source.ts'
+import { requireTypable, runSource, saySource, describeSource } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
 import { stopAndStartMs } from './stop-node.ts'
 
@@ -51,6 +51,7 @@ export const killServiceKind: FaultKind<Killed> = {
   }),
 
   async prepare({ start, mayStayDown, ...parameters }, node, context) {
+    requireTypable('start', start, node, context.access.target)
     const found = (await killProcessKind.prepare?.(parameters, node, context)) ?? parameters
     return { ...found, ...(start === undefined ? {} : { start }), ...(mayStayDown && { mayStayDown }) }
   },

@@ -15,6 +15,7 @@ import {
   goesToConsole,
   isPlainCommand,
   longForm,
+  requireTypable,
   runSource,
   saySource,
   timeoutOf,
@@ -72,6 +73,7 @@ export const stopNodeKind: FaultKind<StopNode> = {
   ],
 
   async prepare({ services = [], ...commands }, node, context) {
+    requireTypable('start', commands.start, node, context.access.target)
     const needsStatus = !showsSuccess(commands.stop, node, context)
     const before = await (needsStatus ? wordOf(node, context) : wordOf(node, context).catch(() => undefined))
     const provenByHealth = needsStatus && before && !isPrimaryOfAny(before)

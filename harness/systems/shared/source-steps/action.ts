@@ -96,6 +96,7 @@ export class Action {
     const { reader, undo, prove } = this
     const { change } = attempt
     const { signal } = new AbortController()
+    this.#requireTypable(place, attempt)
     this.#requireUndoable(attempt)
     const acted = await reader.read(place, signal, { hasProof: prove !== undefined })
     attempt.output = acted.value
@@ -134,6 +135,14 @@ export class Action {
     }
   }
 
+  #requireTypable(place: Place, { change }: Attempt): void {
+    const { reader, undo } = this
+    const why = reader.whyUntypable('do', place) ?? undo?.reader.whyUntypable('undo', place, runsOnAt(undo, place))
+    if (why === undefined) return
+    change.untouched = true
+    throw new NoEvidence(`nothing was done, because ${why}`)
+  }
+
   #requireUndoable({ change }: Attempt): void {
     try {
       this.undo?.requireSendable()
@@ -169,7 +178,11 @@ export const beforeAction = {
 
 const alreadyThere = 'already shows the change'
 
-async function proofAt({ reader, source, on }: Companion, place: Place, signal: AbortSignal): Promise<Answer> {
-  const runsOn = on === 'primary' ? place.primary?.name : on?.[0]
-  return asProof(await reader.read(place, signal, { runsOn }), source)
+async function proofAt(prove: Companion, place: Place, signal: AbortSignal): Promise<Answer> {
+  return asProof(await prove.reader.read(place, signal, { runsOn: runsOnAt(prove, place) }), prove.source)
+}
+
+/** Its own machine, if it does not run where the action does. */
+function runsOnAt({ on }: Companion, place: Place): string | undefined {
+  return on === 'primary' ? place.primary?.name : on?.[0]
 }

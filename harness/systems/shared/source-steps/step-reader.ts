@@ -3,12 +3,19 @@ import { redactorFor } from '../../../access/secrets.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import type { StepCluster } from '../../../scenario/source-steps.ts'
 import { unnoted } from '../../../scenario/steps/notes.ts'
-import { expectsText, readSource, saySource, type SourceOptions, type SourceResult } from '../../../source.ts'
+import {
+  expectsText,
+  readSource,
+  saySource,
+  whyUntypable,
+  type SourceOptions,
+  type SourceResult,
+} from '../../../source.ts'
 import type { Target, TargetNode } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import { NoEvidence } from '../../../sources/output.ts'
-import { isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
+import { filledIn, isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
 import { machineNamed } from './places.ts'
 import { unlessRefused } from './refusals.ts'
 import type { ParsedSource, Use } from './step-source.ts'
@@ -98,6 +105,14 @@ export class StepReader {
     const judged = this.#use === 'run' && !hasProof ? unlessRefused(verified, this.source, place) : verified
     const own = { ...place, variables: this.variables }
     return { ...judged, where: runsOn ?? placeName(this.source, own), place: own }
+  }
+
+  /** Why its command, with the values that it has there, cannot be typed into that console, if so. */
+  whyUntypable(called: string, place: Place, runsOn = place.node?.name): string | undefined {
+    const { source, variables, target } = this
+    if (source.command === undefined || runsOn === undefined) return undefined
+    const command = filledIn(source.command, { ...place, variables })
+    return whyUntypable(called, { ...source, command }, runsOn, target)
   }
 
   /** Without a proof of what it did, a console must show an expected text, or be silent. */

@@ -269,6 +269,14 @@ test('no line of a script is typed if the encoding lacks one of its characters',
   expect(device.typed).toBe('')
 })
 
+test('nor if it lacks one of an answer, unless the console could not ask that question', async () => {
+  const device = deviceWith({ commands: { rename: [] }, console: { encoding: 'latin1' } })
+  await expect(device.read({ command: 'rename', answers: { Name: 'Łódź' } }, true)).rejects.toThrow('lacks "Ł"')
+  expect(device.typed).toBe('')
+  await device.read({ command: 'rename', answers: { 继续: '是' } }, true)
+  expect(device.typed).toContain('rename')
+})
+
 test('`encoding` applies to what is read and typed', async () => {
   const fault = '\xB9\xCA\xD5\xCF'
   const printed = ['HA ', ...Array.from(fault, byte => [Buffer.from(byte, 'latin1'), 1]).flat(), '\n']

@@ -237,7 +237,7 @@ describe('an exact proof', () => {
 describe('on a console', () => {
   const done = '命令执行完成'
 
-  async function gateway(users: string[], replies: Record<string, string> = {}) {
+  async function gateway(users: string[], replies: Record<string, string> = {}, settings = {}) {
     const appliance = await startAppliance(line => {
       const [, verb, name = ''] = line.split(' ')
       if (line === 'user list') return replies[line] ?? users.map(user => `用户: ${user}`).join('\n')
@@ -246,7 +246,7 @@ describe('on a console', () => {
       if (verb === 'delete') users.splice(users.indexOf(name), 1)
       return replies[line] ?? `${done}。`
     })
-    const access = accessWith([consoleOf(appliance), {}])
+    const access = accessWith([consoleOf(appliance, settings), {}])
     onTestFinished(() => access.close().then(appliance[Symbol.dispose]))
     return { ...lab({ access }), received: appliance.received }
   }
@@ -277,6 +277,17 @@ describe('on a console', () => {
     const { t, ended, received } = await gateway(['admin'], { 'user add monitor': '权限不足' })
     expect(await ended(t.run('user add monitor\nsave', proven))).toMatch(/^unknown: .*shows the change, but .*权限不足/)
     expect(received).not.toContain('save')
+  })
+
+  test.for([
+    ['do', 'user add Łukasz', 'user delete monitor'],
+    ['undo', 'user add monitor', 'user delete Łukasz'],
+  ] as const)('nothing is typed, and no change is left, if `%s` cannot be typed', async ([key, action, undo]) => {
+    const { t, ended, heal, remaining, received } = await gateway([], {}, { encoding: 'latin1' })
+    expect(await ended(t.run(action, { on: 'a', undo: { command: undo, expect: 'OK' } }))).toContain(
+      `nothing was done, because \`${key}\` cannot be typed on a`,
+    )
+    expect([(await heal()).left, remaining(), received]).toEqual([[], [], []])
   })
 
   test('an unknown error message does not prove the undo', async () => {

@@ -6,9 +6,11 @@ import type { Access } from '../../../../../harness/access.ts'
 import type { FaultContext } from '../../../../../harness/fault.ts'
 import type { CustomFault } from '../../../../../harness/faults/custom/parameters.ts'
 import { whyImpossible } from '../../../../../harness/faults/custom/readiness.ts'
+import { AfterBoot } from '../../../../../harness/leases/after-boot.ts'
 import { readBoot } from '../../../../../harness/leases/boot.ts'
 import { runFor, shellOn } from '../../../../../harness/own-commands.ts'
 import { readSource, runSource, type SourceOptions } from '../../../../../harness/source.ts'
+import { killServiceKind } from '../../../../../harness/systems/generic/faults/kill-service.ts'
 import { stopNodeKind } from '../../../../../harness/systems/generic/faults/stop-node.ts'
 import { askAbout, askNode } from '../../../../../harness/systems/generic/on-nodes.ts'
 import { SamplerSession } from '../../../../../harness/systems/generic/sampler/session.ts'
@@ -243,6 +245,22 @@ test.for([
   expect(findings.filter(({ works }) => !works).map(({ told }) => told)).toEqual([
     `\`${key}\` cannot be typed on a, because the console's encoding latin1 lacks "€"`,
   ])
+})
+
+test('no fault is injected if the command that ends it cannot be typed', async () => {
+  using a = await startAppliance(() => 'active, in sync')
+  const start = 'resume €'
+  await using access = accessWith([consoleOf(a, { encoding: 'latin1' })], { onNodes: { ...status, afterBoot: start } })
+  await expect(stopNodeKind.prepare?.({ stop: 'halt', start }, 'a', onA(access))).rejects.toThrow(
+    '`start` cannot be typed',
+  )
+  await expect(killServiceKind.prepare?.({ start } as never, 'a', onA(access))).rejects.toThrow(
+    '`start` cannot be typed',
+  )
+  await expect(new AfterBoot({ access } as never).begin(untilEnd())).rejects.toThrow('`afterBoot` cannot be typed')
+  const fault = { commands: { inject: { command: 'halt' }, undo: { command: start } } } as CustomFault
+  expect(whyImpossible(fault, 'a', access.target)).toContain('`undo` cannot be typed')
+  expect(a.received).toEqual([])
 })
 
 test('a node with its own action need not be able to type the shared one', async () => {
