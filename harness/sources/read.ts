@@ -34,7 +34,7 @@ export async function read(source: Source, place: Place, reading: Reading): Prom
     reading.signal,
   ).catch(unlessNotSent)
   if (output.text.length > mostCharacters) return { text: '', failure: tooMuch, unanswered: true }
-  const masked = output.masked ?? maskedByStructure(output.text)
+  const masked = output.masked ?? maskedByStructure(output)
   return withComplaintJudged({ ...output, ...(masked !== undefined && { masked }) }, source, place)
 }
 

@@ -9,7 +9,7 @@ const purpose = String.raw`(?: [^\s:：=,;"<>]{1,30}){0,3}?`
 const byLanguage = {
   en: String.raw`${refused}|passwd|phash|community(?:[ -]?(?:name|string))?|credentials?|key|\b(?:psk|pin)\b`,
   zh: '密码|密碼|口令|密钥|秘钥|私钥|令牌|凭据|凭证|团体[名字]',
-  fr: String.raw`(?:mots? de passe|phrase (?:de passe|secrète)|\bclé|\bclef|\bjeton|communauté)${purpose}`,
+  fr: String.raw`(?:mots?[ _-]?de[ _-]?passe|phrase (?:de passe|secrète)|\bclé|\bclef|\bjeton|communauté)${purpose}`,
   it:
     String.raw`(?:parola d['’]ordine|frase segreta|\bchiave|\bsegreto|credenziali|comunità|` +
     String.raw`(?:password|token) (?:di|del\S{0,30}|amministratore|utente))${purpose}`,

@@ -10,10 +10,13 @@ const mayHaveSecret = new RegExp(`${secretLabel}|auth|_pass`, 'i')
 export const leastCharacters = 4
 
 /** Undefined if it has no such secret. Every line keeps its number. */
-export function maskedByStructure(output: string, mask = (_secret: string): string => '…'): string | undefined {
+export function maskedByStructure(
+  { text: output, layout, markup }: Readable,
+  mask = (_secret: string): string => '…',
+): string | undefined {
   if (!mayHaveSecret.test(output)) return undefined
   const text = displayed(output)
-  const secrets = secretValuesIn({ text })
+  const secrets = secretValuesIn({ text, layout: markup === output ? undefined : layout })
   if (secrets.length === 0) return undefined
   const inLines = Map.groupBy(
     secrets.flatMap(value => value.lines?.map(line => ({ line: line.trim(), value })) ?? []),

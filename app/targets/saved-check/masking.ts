@@ -8,6 +8,7 @@ import type { Target } from '../../../harness/target/target.ts'
 import { isSecretLabel } from '../../../harness/text/secret-labels.ts'
 import { isDistinctive, replaceSecrets, secretVariable } from '../../../harness/text/secrets-in-text.ts'
 import { maskedByStructure, secretValuesIn } from '../../../harness/values/masked.ts'
+import { widthOf } from '../../../harness/values/text/lines.ts'
 import { redacted, redactJson, redactor } from '../../../reports/redact.ts'
 
 const mask = '…'
@@ -75,11 +76,24 @@ export function maskedText(text: string): string {
   if (json !== undefined) {
     const masked = JSON.stringify(maskedData(json, maskedText))
     const kept = masked === JSON.stringify(json) ? text : masked
-    return maskedByStructure(kept) ?? kept
+    return maskedByStructure({ text: kept }) ?? kept
   }
-  const structured = isHtml(text) ? maskedHtml(text) : (maskedByStructure(text, inItsForm) ?? text)
+  const structured = isHtml(text) ? maskedHtml(text) : (maskedByStructure({ text }, inItsForm) ?? text)
   const cookieless = maskedParameters(structured).replace(/(\b(?:set-)?cookie: *)\S.*/gi, `$1${mask}`)
+  const originals = text.split('\n')
   return replaceSecrets(cookieless, inItsForm, isCamelCase)
+    .split('\n')
+    .map((line, index) => alignedLike(originals[index] ?? line, line))
+    .join('\n')
+}
+
+/** Pads the cells that a mask has shortened, because a table's columns are found by their position. */
+function alignedLike(original: string, line: string): string {
+  const [before, cells] = [original, line].map(one => one.split(/(?<=  )(?=\S)/)) as [string[], string[]]
+  if (line === original || before.length !== cells.length) return line
+  const padded = (cell: string, index: number): string =>
+    cell + ' '.repeat(Math.max(0, widthOf(before[index] ?? '') - widthOf(cell)))
+  return [...cells.slice(0, -1).map(padded), cells.at(-1)].join('')
 }
 
 /** Also masks a value by the label before it, and a cell by the heading above it. */

@@ -23,6 +23,10 @@ test.for([
   ['CallsToUnknownIPAddresses xKqTbRzWmPvNcLdYsGhJfAuE', 'CallsToUnknownIPAddresses …'],
   ['<Auth><Password item="1">abc</Password></Auth>', '<Auth><Password item="1">…</Password></Auth>'],
   ['user   password\nroot   hunter2\nbob    hunter3', 'user   password\nroot   …\nbob    …'],
+  ['User   Password   Role\nroot   hunter2    rw', 'User   Password   Role\nroot   …          rw'],
+  ['节点  aZ3kP9xQ2mL7vB4nR8tY1wE6  up', '节点  …                         up'],
+  ['{"motDePasse":"abc"}', '{"motDePasse":"…"}'],
+  ['<password><![CDATA[a<b]]></password>', '<password><![CDATA[…]]></password>'],
   ['< Set-Cookie: id=abc; Path=/\n< Server: nginx', '< Set-Cookie: …\n< Server: nginx'],
   ['/status;jsessionid=A1 /?sid=7&page=2', '/status;jsessionid=… /?sid=…&page=2'],
   [

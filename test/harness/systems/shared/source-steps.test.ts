@@ -1,5 +1,6 @@
 // A scenario's own commands, checks and comparisons, on two nodes whose state is a file each.
 import { readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { addSourceSteps } from '../../../../app/catalogue/add-source-steps.ts'
@@ -21,6 +22,7 @@ import { MemoryCluster } from '../../../memory-cluster.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 import { untilEnd } from '../../../until-end.ts'
 import { fault, viewOf } from '../../checks/literal.ts'
+import { portOf } from '../../probes/listening.ts'
 import { accessWith, consoleOf, startAppliance } from '../generic/appliances/appliance.ts'
 import { trioWith } from '../generic/trio.ts'
 import { judge } from '../../../../harness/sources/judge.ts'
@@ -122,6 +124,15 @@ test('a value with a secret among its lines equals itself', async () => {
   const value = await t.read(`cat ${file}`)
   expect(await ended(t.compare(value))).toMatch(/^pass/)
   expect(await ended(t.compare(value, { changed: true }))).toMatch(/^fail/)
+})
+
+test("the passwords in an HTML response's table stay out of the history", async () => {
+  const { t, get } = lab()
+  const page = '<html><body><table><tr><th>User<th>Password<tr><td>admin<td>hunter2</table></body></html>'
+  const site = createServer((_, response) => response.setHeader('content-type', 'text/html').end(page))
+  await t.check({ url: `http://127.0.0.1:${await portOf(site)}/`, expect: 'admin' })
+  expect(get('history')).toContain('admin …')
+  expect(get('history')).not.toContain('hunter2')
 })
 
 test('a later command gets a value as text, and a confidential one stays out of the history', async () => {
