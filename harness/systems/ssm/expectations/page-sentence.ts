@@ -1,8 +1,6 @@
 // Judges the sentence beside the cluster's state on the High Availability Status page.
-import { setTimeout as pause } from 'node:timers/promises'
 import type { Partially } from '../../../scenario/steps/matching.ts'
-import { limited } from '../../../time/deadline.ts'
-import type { PollResult } from '../../../time/eventually.ts'
+import { eventually, type PollResult } from '../../../time/eventually.ts'
 import { Unreadable } from '../../../unreadable.ts'
 import type { HaPage } from '../access/pages/high-availability.ts'
 import { changed } from '../facts/values.ts'
@@ -39,21 +37,22 @@ export async function untilDocumented(
   endsAt: number,
   signal: AbortSignal,
 ): Promise<PollResult<HaPage>> {
-  let readSince = performance.now()
-  let last = await read(signal)
-  const stopsAt = Math.min(performance.now() + passingMs, endsAt - reserveMs)
-  // A reading that is cut short would leave a half-loaded page as the evidence.
-  const hasTimeToRead = (): boolean => performance.now() - readSince + pauseMs < stopsAt - performance.now()
-  using limit = limited(Math.max(0, stopsAt - performance.now()), signal)
-  try {
-    while (lacksOnlySentence(last) && hasTimeToRead()) {
-      await pause(pauseMs, undefined, { signal: limit.signal })
-      readSince = performance.now()
-      last = await read(limit.signal)
-    }
-  } catch (error) {
-    if (!limit.expired) throw error
+  let last = read(signal)
+  if (!lacksOnlySentence(await last)) return last
+  const leftMs = Math.min(passingMs, Math.round(endsAt - reserveMs - performance.now()))
+  if (leftMs <= 0) return last
+  const stopsAt = performance.now() + leftMs
+  const readAgain = async (until: AbortSignal): Promise<PollResult<undefined>> => {
+    const began = performance.now()
+    const reading = read(until)
+    const isLacking = await reading.then(lacksOnlySentence, () => false)
+    if (!until.aborted) last = reading
+    // A reading that is cut short would leave a half-loaded page as the evidence.
+    const fitsAgain = performance.now() - began + pauseMs < stopsAt - performance.now()
+    return { value: undefined, satisfied: !isLacking || !fitsAgain, observed: 'another sentence' }
   }
+  const waiting = { within: `${leftMs}ms`, every: `${pauseMs}ms`, signal } as const
+  await eventually('the page has its documented sentence', readAgain, waiting).catch(() => undefined)
   return last
 }
 
