@@ -42,7 +42,7 @@ const named: RegExp[] = [
   new RegExp(String.raw`(name="${name}"\s+value=)"[^"\n]*"?`, 'gi'),
   // <Password item="1">…
   new RegExp(String.raw`(<${name}\b[^<>]*>)[^<]+`, 'gi'),
-  new RegExp(String.raw`(<${name}\b[^<>]*><!\[CDATA\[)[^]*?(?=\]\]>|$)`, 'gi'),
+  new RegExp(String.raw`(<${name}\b[^<>]*>\s*<!\[CDATA\[)[^]*?(?=\]\]>|$)`, 'gi'),
   // Key: "…", "password":"…", PASSWORD=…, 密码：…
   new RegExp(String.raw`(${word}(?:\\?["'])?${blanks}[:：=]${blanks})${value}`, 'gi'),
   // --password …, idtoken …, install -p '…'; not a remark in parentheses

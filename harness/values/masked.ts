@@ -4,6 +4,7 @@ import { isSecretLabel, secretLabel } from '../text/secret-labels.ts'
 import { withoutSecrets } from '../text/secrets-in-text.ts'
 import { offersIn } from './offers.ts'
 import type { Readable, Value } from './selection.ts'
+import { tidy } from './text/lines.ts'
 
 const mayHaveSecret = new RegExp(`${secretLabel}|auth|_pass`, 'i')
 /** A shorter value says whether there is a secret, as `yes` does. */
@@ -11,20 +12,21 @@ export const leastCharacters = 4
 
 /** Undefined if it has no such secret. Every line keeps its number. */
 export function maskedByStructure(
-  { text: output, layout, markup }: Readable,
+  { text: output, layout }: Readable,
   mask = (_secret: string): string => '…',
 ): string | undefined {
   if (!mayHaveSecret.test(output)) return undefined
   const text = displayed(output)
-  const secrets = secretValuesIn({ text, layout: markup === output ? undefined : layout })
+  // A page can have a table of plain text too, as in `pre`.
+  const secrets = [...secretValuesIn({ text }), ...(layout ? secretValuesIn({ text, layout }) : [])]
   if (secrets.length === 0) return undefined
   const inLines = Map.groupBy(
-    secrets.flatMap(value => value.lines?.map(line => ({ line: line.trim(), value })) ?? []),
+    secrets.flatMap(value => value.lines?.map(line => ({ line: tidy(line), value })) ?? []),
     ({ line }) => line,
   )
   const inJson = new Set(secrets.flatMap(({ lines, text }) => (lines ? [] : JSON.stringify(text))))
   const masked = (line: string): string =>
-    (inLines.get(line.trim()) ?? [])
+    (inLines.get(tidy(line)) ?? [])
       .reduce((rest, { value }) => rest.replaceAll(value.text, mask), line)
       .replaceAll(/"(?:[^"\\]|\\.)*"?/g, string => (inJson.has(string) ? '"…"' : string))
   return text.split('\n').map(masked).join('\n')

@@ -87,13 +87,14 @@ export function maskedText(text: string): string {
     .join('\n')
 }
 
-/** Pads the cells that a mask has shortened, because a table's columns are found by their position. */
+/** In a row of a table, pads the words that a mask has shortened, because columns are found by their position. */
 function alignedLike(original: string, line: string): string {
-  const [before, cells] = [original, line].map(one => one.split(/(?<=  )(?=\S)/)) as [string[], string[]]
-  if (line === original || before.length !== cells.length) return line
-  const padded = (cell: string, index: number): string =>
-    cell + ' '.repeat(Math.max(0, widthOf(before[index] ?? '') - widthOf(cell)))
-  return [...cells.slice(0, -1).map(padded), cells.at(-1)].join('')
+  if (line === original || !/\S  /.test(original)) return line
+  const [before, words] = [original, line].map(one => one.split(/(?<= )(?=\S)/)) as [string[], string[]]
+  if (before.length !== words.length) return line
+  const padded = (word: string, index: number): string =>
+    word + ' '.repeat(Math.max(0, widthOf(before[index] ?? '') - widthOf(word)))
+  return [...words.slice(0, -1).map(padded), words.at(-1)].join('')
 }
 
 /** Also masks a value by the label before it, and a cell by the heading above it. */

@@ -25,8 +25,9 @@ test.for([
   ['user   password\nroot   hunter2\nbob    hunter3', 'user   password\nroot   …\nbob    …'],
   ['User   Password   Role\nroot   hunter2    rw', 'User   Password   Role\nroot   …          rw'],
   ['节点  aZ3kP9xQ2mL7vB4nR8tY1wE6  up', '节点  …                         up'],
+  ['n1    aZ3kP9xQ2mL7vB4nR8tY1wE6 up    ok', 'n1    …                        up    ok'],
   ['{"motDePasse":"abc"}', '{"motDePasse":"…"}'],
-  ['<password><![CDATA[a<b]]></password>', '<password><![CDATA[…]]></password>'],
+  ['<password>\n<![CDATA[a<b]]></password>', '<password>\n<![CDATA[…]]></password>'],
   ['< Set-Cookie: id=abc; Path=/\n< Server: nginx', '< Set-Cookie: …\n< Server: nginx'],
   ['/status;jsessionid=A1 /?sid=7&page=2', '/status;jsessionid=… /?sid=…&page=2'],
   [

@@ -126,12 +126,16 @@ test('a value with a secret among its lines equals itself', async () => {
   expect(await ended(t.compare(value, { changed: true }))).toMatch(/^fail/)
 })
 
-test("the passwords in an HTML response's table stay out of the history", async () => {
+test.for([
+  '<table><tr><th>User<th>Password<th>Role<tr><td>admin<td>hunter2<td>rw</table>',
+  '<pre>| User  | Password | Role |\n|-------|----------|------|\n| admin | hunter2  | rw   |</pre>',
+  '<pre>User    Password   Role\nadmin   hunter2    rw</pre>',
+])('the password in the response %j stays out of the history', async table => {
   const { t, get } = lab()
-  const page = '<html><body><table><tr><th>User<th>Password<tr><td>admin<td>hunter2</table></body></html>'
+  const page = `<html><body>${table}</body></html>`
   const site = createServer((_, response) => response.setHeader('content-type', 'text/html').end(page))
   await t.check({ url: `http://127.0.0.1:${await portOf(site)}/`, expect: 'admin' })
-  expect(get('history')).toContain('admin …')
+  expect(get('history')).toMatch(/admin[ |]+…/)
   expect(get('history')).not.toContain('hunter2')
 })
 
