@@ -234,6 +234,8 @@ export interface Access<T extends Target = Target> {
   knock(node: string, options: { withinMs: number; signal: AbortSignal; address?: string }): Promise<Knock>
   /** Use `readSource` or `runSource` of source.ts. */
   readSource?(source: Source, options: SourceOptions): Promise<SourceResult>
+  /** Why the node's console could not be sent the source, whose key is `called`. It contacts nothing. */
+  whyUntypable?(called: string, source: Source, node: string): string | undefined
   close(): Promise<void>
 }
 

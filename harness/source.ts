@@ -1,6 +1,5 @@
 // Asks or acts through a source of any kind. A source is the user's own text: Haywire's scripts go through `runFor`.
 import { AccessError, type Access } from './access.ts'
-import { whyNotTypable } from './access/console/encoding.ts'
 import { actionLimitMs, nodeOf, runFor } from './own-commands.ts'
 import { note } from './scenario/steps/notes.ts'
 import type { SourceOptions, SourceResult } from './source-result.ts'
@@ -67,26 +66,10 @@ export function goesToConsole(source: Source, target: Target, node: TargetNode):
   return source.command !== undefined && 'onNodes' in target && hasConsole(node) && !goesToShell(source, target, node)
 }
 
-/** Why the console of that machine could not be sent its command or an answer, if so. `called` is its key. */
-export function whyUntypable(
-  called: string,
-  source: SourceLike | undefined,
-  name: string,
-  target: Target,
-): string | undefined {
-  const [long, machine] = [longForm(source ?? {}), nodeOf(target, name)]
-  if (!machine || !goesToConsole(long, target, machine)) return undefined
-  const answers = Object.entries(long.answers ?? {}).flatMap(([question, text]) =>
-    typeof text === 'string' ? { question, text } : [],
-  )
-  const why = whyNotTypable(long.command ?? '', answers, machine.console.encoding)
-  return why && `\`${called}\` cannot be typed on ${name}, because ${why}`
-}
-
-/** Call it before a change that only this action can undo. */
-export function requireTypable(...action: Parameters<typeof whyUntypable>): void {
-  const why = whyUntypable(...action)
-  if (why !== undefined) throw new Error(why)
+/** Throws if that machine's console could not be sent it. Call it before a change that only this action can undo. */
+export function requireTypable(called: string, action: SourceLike | undefined, name: string, access: Access): void {
+  const why = action && access.whyUntypable?.(called, longForm(action), name)
+  if (why) throw new Error(why)
 }
 
 /** Whether its output must have a certain text or value. `absent` is not enough: an error message satisfies it. */

@@ -56,8 +56,8 @@ export class AfterBoot {
 
   /** Journals the boots of the healthy cluster, once. No fault may be injected until this has succeeded. */
   async begin(signal: AbortSignal): Promise<void> {
-    const { target } = this.#parts.access
-    for (const node of this.#nodes) requireTypable('afterBoot', afterBootOf(target, node), node, target)
+    const { access } = this.#parts
+    for (const node of this.#nodes) requireTypable('afterBoot', afterBootOf(access.target, node), node, access)
     this.#begun ??= Promise.all(
       this.#nodes.map(async node => this.#journal(node, 'ready', await this.#bootOf(node, signal, patientTimeoutMs))),
     ).catch((error: unknown) => {

@@ -4,6 +4,7 @@ import { KeptBrowser } from '../access/browser/browser.ts'
 import { nodeOf } from '../own-commands.ts'
 import type { SourceOptions } from '../source-result.ts'
 import type { TargetNode } from '../target/target.ts'
+import { whyUntypable } from './encoding/typable.ts'
 import { judge } from './judge.ts'
 import { readLimitS } from './output.ts'
 import { variablesAt } from './placeholders.ts'
@@ -40,6 +41,7 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
       })
       return judge(source, output, { place, target, secrets: options.secrets, isAction, isRole, isValue })
     },
+    whyUntypable: (called, source, node) => whyUntypable(called, source, node, target),
     async close() {
       await Promise.all([access.close(), shared ? undefined : browser.close()])
     },

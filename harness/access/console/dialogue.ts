@@ -5,7 +5,7 @@ import { aborted } from '../../time/deadline.ts'
 import { inTime } from '../command-timeout.ts'
 import type { Transport } from '../transport.ts'
 import { answersFrom, answersIn, type Answer } from './answers.ts'
-import { whyNotTypable } from './encoding.ts'
+import { sayLackingCharacter } from './encoding.ts'
 import { complaintIn, rejectionIn, linesOf } from './errors.ts'
 import { withoutLogMessages } from './log-lines.ts'
 import { doubtOfSilence, joined, type Printed } from './output.ts'
@@ -33,7 +33,7 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
   run(command: string, options: CommandOptions = {}): Promise<CommandResult> {
     return this.#inTurn(command, options, async signal => {
       // Half a script could leave the device half changed.
-      const why = whyNotTypable(command, answersIn(options), this.#settings.encoding)
+      const why = sayLackingCharacter(command, answersIn(options), this.#settings.encoding)
       if (why) throw new AccessError('missing', `${this.#connection.name}: nothing was typed, because ${why}`)
       const started = performance.now()
       const session = await this.#readySession(options, signal)

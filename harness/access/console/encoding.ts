@@ -60,7 +60,7 @@ export function encoded(text: string, encoding: string): Buffer | undefined {
  * Names the first character that the encoding lacks, if there is one. It leaves out a secret, and the answer to a
  * question that this console could not show.
  */
-export function whyNotTypable(command: string, answers: Answer[], encoding = 'utf8'): string | undefined {
+export function sayLackingCharacter(command: string, answers: Answer[], encoding = 'utf8'): string | undefined {
   const needed = answers.filter(({ question, isSecret }) => !isSecret && encoded(question, encoding))
   const text = [command, ...needed.map(answer => answer.text)].join('\n')
   if (encoded(text, encoding)) return undefined

@@ -1,7 +1,7 @@
 // Finds out, without changing anything, whether a user's fault could be injected, proven and undone.
 import { quote } from '../../access.ts'
 import { nodeOf, requireAnswer, shellOn } from '../../own-commands.ts'
-import { expectsText, goesToConsole, goesToShell, whyUntypable } from '../../source.ts'
+import { expectsText, goesToConsole, goesToShell } from '../../source.ts'
 import { hasRootShell, type Target } from '../../target/target.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import {
@@ -28,8 +28,6 @@ export function whyImpossible(fault: CustomFault, node: string, target: Target):
     if (!machine.ssh && !machine.pod && !hasRootShell(machine)) return `${name} has no \`ssh\` for its command`
     if (field.startsWith('prove') && goesToConsole(step, target, machine) && !expectsText(step))
       return `the console of ${name} has no exit codes, so \`${field}\` needs \`expect\`, or an error would be a proof`
-    const untypable = whyUntypable(field === 'inject' ? 'do' : field, step, name, target)
-    if (untypable !== undefined) return untypable
   }
   return undefined
 }
@@ -69,7 +67,7 @@ async function whyNotRunnable(field: string, step: FaultStep, aimed: Aimed): Pro
   if (!machine || step.command === undefined) return undefined
   if (!goesToShell(step, access.target, machine)) {
     if (machine.name !== aimed.node) await requireAnswer(access, machine.name, signal)
-    return undefined
+    return access.whyUntypable?.(field === 'inject' ? 'do' : field, step, machine.name)
   }
   const { timeoutMs } = aimed.fault
   const { code, stderr } = await shellOn(access, machine.name).run(parse(step.command), { signal, timeoutMs })

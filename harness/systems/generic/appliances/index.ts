@@ -1,10 +1,11 @@
 // Nodes without a Unix shell: refuses what could not work on them, and shows the actions that cannot be tried.
 import { ifUnixShell } from '../../../access/console/errors.ts'
-import { expectsText, goesToShell, longForm, saySource, whyUntypable } from '../../../source.ts'
+import { expectsText, goesToShell, longForm, saySource } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
 import { dataNodesOf, hasConsole, hasShell, type TargetNode } from '../../../target/target.ts'
 import type { Feature } from '../feature.ts'
 import type { NamedCheck, SyncedItem } from '../../../sources/keys.ts'
+import { whyUntypable } from '../../../sources/encoding/typable.ts'
 import { serverOf } from '../../../sources/paths.ts'
 import { isOnEachNode, usesPrimary } from '../../../sources/placeholders.ts'
 import type { GenericTarget } from '../target.ts'

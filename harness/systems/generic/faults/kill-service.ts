@@ -51,7 +51,7 @@ export const killServiceKind: FaultKind<Killed> = {
   }),
 
   async prepare({ start, mayStayDown, ...parameters }, node, context) {
-    requireTypable('start', start, node, context.access.target)
+    requireTypable('start', start, node, context.access)
     const found = (await killProcessKind.prepare?.(parameters, node, context)) ?? parameters
     return { ...found, ...(start === undefined ? {} : { start }), ...(mayStayDown && { mayStayDown }) }
   },

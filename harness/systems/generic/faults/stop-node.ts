@@ -73,7 +73,7 @@ export const stopNodeKind: FaultKind<StopNode> = {
   ],
 
   async prepare({ services = [], ...commands }, node, context) {
-    requireTypable('start', commands.start, node, context.access.target)
+    requireTypable('start', commands.start, node, context.access)
     const needsStatus = !showsSuccess(commands.stop, node, context)
     const before = await (needsStatus ? wordOf(node, context) : wordOf(node, context).catch(() => undefined))
     const provenByHealth = needsStatus && before && !isPrimaryOfAny(before)

@@ -6,7 +6,6 @@ import { message } from '../../../message.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { expectsText, timeoutOf } from '../../../source.ts'
-import { NotSent } from '../../../sources/encoding/not-sent.ts'
 import type { Answer } from '../../../sources/note.ts'
 import { NoEvidence, picturedNow } from '../../../sources/output.ts'
 import { isOnEachNode, type Place } from '../../../sources/placeholders.ts'
@@ -96,8 +95,11 @@ export class Action {
     const { reader, undo, prove } = this
     const { change } = attempt
     const { signal } = new AbortController()
-    this.#requireTypable(place, attempt)
-    this.#requireUndoable(attempt)
+    const why = reader.whyUntypableAt('do', place) ?? undo?.whyNoUndo(place)
+    if (why !== undefined) {
+      change.untouched = true
+      throw new NoEvidence(`nothing was done, because ${why}`)
+    }
     const acted = await reader.read(place, signal, { hasProof: prove !== undefined })
     attempt.output = acted.value
     if (acted.output.isUntouched) change.untouched = true
@@ -135,24 +137,6 @@ export class Action {
     }
   }
 
-  #requireTypable(place: Place, { change }: Attempt): void {
-    const { reader, undo } = this
-    const why = reader.whyUntypable('do', place) ?? undo?.reader.whyUntypable('undo', place, runsOnAt(undo, place))
-    if (why === undefined) return
-    change.untouched = true
-    throw new NoEvidence(`nothing was done, because ${why}`)
-  }
-
-  #requireUndoable({ change }: Attempt): void {
-    try {
-      this.undo?.requireSendable()
-    } catch (error) {
-      if (!(error instanceof NotSent)) throw error
-      change.untouched = true
-      throw new NoEvidence(`nothing was done, because \`undo\` could not run: ${error.message}`)
-    }
-  }
-
   async #proven(prove: Companion, acted: Answer, attempt: Attempt, signal: AbortSignal): Promise<PollResult<Answer[]>> {
     const { reader, undo } = this
     const { place, where, shown, problem, output } = acted
@@ -178,11 +162,7 @@ export const beforeAction = {
 
 const alreadyThere = 'already shows the change'
 
-async function proofAt(prove: Companion, place: Place, signal: AbortSignal): Promise<Answer> {
-  return asProof(await prove.reader.read(place, signal, { runsOn: runsOnAt(prove, place) }), prove.source)
-}
-
-/** Its own machine, if it does not run where the action does. */
-function runsOnAt({ on }: Companion, place: Place): string | undefined {
-  return on === 'primary' ? place.primary?.name : on?.[0]
+async function proofAt({ reader, source, on }: Companion, place: Place, signal: AbortSignal): Promise<Answer> {
+  const runsOn = on === 'primary' ? place.primary?.name : on?.[0]
+  return asProof(await reader.read(place, signal, { runsOn }), source)
 }

@@ -1,5 +1,6 @@
 // The `undo` or `prove` of a step: a source that runs where the action does, unless it has its own `on`.
 import { goesToShell, saySource } from '../../../source.ts'
+import { NotSent } from '../../../sources/encoding/not-sent.ts'
 import { requireSendable } from '../../../sources/encoding/sendable.ts'
 import type { Source } from '../../../sources/keys.ts'
 import { filledIn, isOnEachNode, refersToPrimary, usesPrimary, type Place } from '../../../sources/placeholders.ts'
@@ -41,9 +42,21 @@ export class Companion {
     return `${where ? `on ${where}: ` : ''}${sayAt(known, this.reader)}`
   }
 
-  /** Throws `NotSent` if a remembered value would keep it from running as an action. */
-  requireSendable(): void {
-    requireSendable(this.source, { variables: this.reader.variables }, this.isTyped)
+  /** Why it could not run as the undo of a change in this place, if so. */
+  whyNoUndo(place: Place): string | undefined {
+    const { reader, on } = this
+    try {
+      requireSendable(this.source, { variables: reader.variables }, this.isTyped)
+    } catch (error) {
+      if (!(error instanceof NotSent)) throw error
+      return `\`undo\` could not run: ${error.message}`
+    }
+    // Another node may be the primary by then.
+    return reader.whyUntypableAt(
+      'undo',
+      place,
+      on === 'primary' ? dataNodesOf(reader.target.nodes).map(({ name }) => name) : on,
+    )
   }
 }
 

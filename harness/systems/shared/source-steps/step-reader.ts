@@ -3,17 +3,11 @@ import { redactorFor } from '../../../access/secrets.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import type { StepCluster } from '../../../scenario/source-steps.ts'
 import { unnoted } from '../../../scenario/steps/notes.ts'
-import {
-  expectsText,
-  readSource,
-  saySource,
-  whyUntypable,
-  type SourceOptions,
-  type SourceResult,
-} from '../../../source.ts'
+import { expectsText, readSource, saySource, type SourceOptions, type SourceResult } from '../../../source.ts'
 import type { Target, TargetNode } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import type { PollResult } from '../../../time/eventually.ts'
+import { whyUntypable } from '../../../sources/encoding/typable.ts'
 import { NoEvidence } from '../../../sources/output.ts'
 import { filledIn, isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
 import { machineNamed } from './places.ts'
@@ -107,12 +101,16 @@ export class StepReader {
     return { ...judged, where: runsOn ?? placeName(this.source, own), place: own }
   }
 
-  /** Why its command, with the values that it has there, cannot be typed into that console, if so. */
-  whyUntypable(called: string, place: Place, runsOn = place.node?.name): string | undefined {
+  /** Why it cannot be typed, with the values that it has in this place, into the console of one of these machines. */
+  whyUntypableAt(called: string, place: Place, machines = place.node ? [place.node.name] : []): string | undefined {
     const { source, variables, target } = this
-    if (source.command === undefined || runsOn === undefined) return undefined
-    const command = filledIn(source.command, { ...place, variables })
-    return whyUntypable(called, { ...source, command }, runsOn, target)
+    if (source.command === undefined) return undefined
+    const filled = (text: string): string => filledIn(text, { ...place, variables })
+    const answers = Object.entries(source.answers ?? {}).map(
+      ([question, text]) => [question, typeof text === 'string' ? filled(text) : text] as const,
+    )
+    const typed = { ...source, command: filled(source.command), answers: Object.fromEntries(answers) }
+    return machines.map(name => whyUntypable(called, typed, name, target)).find(Boolean)
   }
 
   /** Without a proof of what it did, a console must show an expected text, or be silent. */

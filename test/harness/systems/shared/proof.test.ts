@@ -237,7 +237,7 @@ describe('an exact proof', () => {
 describe('on a console', () => {
   const done = '命令执行完成'
 
-  async function gateway(users: string[], replies: Record<string, string> = {}, settings = {}) {
+  async function gateway(users: string[], replies: Record<string, string> = {}, settings = {}, keys = {}) {
     const appliance = await startAppliance(line => {
       const [, verb, name = ''] = line.split(' ')
       if (line === 'user list') return replies[line] ?? users.map(user => `用户: ${user}`).join('\n')
@@ -246,7 +246,7 @@ describe('on a console', () => {
       if (verb === 'delete') users.splice(users.indexOf(name), 1)
       return replies[line] ?? `${done}。`
     })
-    const access = accessWith([consoleOf(appliance, settings), {}])
+    const access = accessWith([consoleOf(appliance, settings), {}], keys)
     onTestFinished(() => access.close().then(appliance[Symbol.dispose]))
     return { ...lab({ access }), received: appliance.received }
   }
@@ -280,11 +280,16 @@ describe('on a console', () => {
   })
 
   test.for([
-    ['do', 'user add Łukasz', 'user delete monitor'],
-    ['undo', 'user add monitor', 'user delete Łukasz'],
-  ] as const)('nothing is typed, and no change is left, if `%s` cannot be typed', async ([key, action, undo]) => {
-    const { t, ended, heal, remaining, received } = await gateway([], {}, { encoding: 'latin1' })
-    expect(await ended(t.run(action, { on: 'a', undo: { command: undo, expect: 'OK' } }))).toContain(
+    ['do', 'user add Łukasz', { command: 'user delete monitor' }],
+    ['undo', 'user add monitor', { command: 'user delete Łukasz' }],
+    ['undo', 'user add monitor', { command: 'rename', answers: { Name: '$HAYWIRE_VALUE_OLD' } }],
+    ['undo', { clientCommand: 'echo added' }, { command: 'user delete Łukasz', on: 'primary' }],
+  ] as const)('nothing is changed if `%s` cannot be typed: %j, %j', async ([key, action, undo]) => {
+    const onNodes = { isPrimary: { clientCommand: 'test $HAYWIRE_NODE = a' } }
+    const { t, ended, heal, remaining, received } = await gateway([], {}, { encoding: 'latin1' }, { onNodes })
+    await t.read({ clientCommand: 'echo Łukasz' }, { name: 'old' })
+    const place = typeof action === 'string' && { on: 'a' }
+    expect(await ended(t.run(action, { ...place, undo: { ...undo, expect: 'OK' } }))).toContain(
       `nothing was done, because \`${key}\` cannot be typed on a`,
     )
     expect([(await heal()).left, remaining(), received]).toEqual([[], [], []])

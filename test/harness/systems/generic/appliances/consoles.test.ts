@@ -5,7 +5,7 @@ import { requireReachable } from '../../../../../app/targets/reachable.ts'
 import type { Access } from '../../../../../harness/access.ts'
 import type { FaultContext } from '../../../../../harness/fault.ts'
 import type { CustomFault } from '../../../../../harness/faults/custom/parameters.ts'
-import { whyImpossible } from '../../../../../harness/faults/custom/readiness.ts'
+import { whyImpossible, whyNotReady } from '../../../../../harness/faults/custom/readiness.ts'
 import { AfterBoot } from '../../../../../harness/leases/after-boot.ts'
 import { readBoot } from '../../../../../harness/leases/boot.ts'
 import { runFor, shellOn } from '../../../../../harness/own-commands.ts'
@@ -259,7 +259,7 @@ test('no fault is injected if the command that ends it cannot be typed', async (
   )
   await expect(new AfterBoot({ access } as never).begin(untilEnd())).rejects.toThrow('`afterBoot` cannot be typed')
   const fault = { commands: { inject: { command: 'halt' }, undo: { command: start } } } as CustomFault
-  expect(whyImpossible(fault, 'a', access.target)).toContain('`undo` cannot be typed')
+  expect(await whyNotReady(fault, 'a', onA(access))).toContain('`undo` cannot be typed')
   expect(a.received).toEqual([])
 })
 
