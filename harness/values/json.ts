@@ -1,6 +1,7 @@
 // Selects values by JSONPath (RFC 9535), and tells an empty list from a path that leads nowhere.
 import type { JSONPathNode, JSONValue, jsonpath } from 'json-p3'
 import { library } from './libraries.ts'
+import { watchRepeatedKeys } from './repeated-keys.ts'
 import { absent, doubted, isNameKey, sayNames, sayText, type Selection, type Value } from './selection.ts'
 
 type Segment = jsonpath.JSONPathSegment
@@ -29,6 +30,12 @@ export function parseJson(text: string): JSONValue {
 export function selectJson(path: string, text: string, shown: string): Selection {
   const root = parseJson(text)
   if (root === undefined) return doubted(`showed ${sayText(shown)}, which is not JSON`)
+  const repeated = watchRepeatedKeys(text, root)
+  const selection = follow(path, root)
+  return repeated.size > 0 ? doubted(`showed an object that has ${sayNames(repeated)} more than once`) : selection
+}
+
+function follow(path: string, root: JSONValue): Selection {
   const { compile, JSONPathNode: Node } = library('json-p3')
   const { segments } = compile(path)
   let nodes = [new Node(root, [], root)]
@@ -59,8 +66,8 @@ function jsonValue(value: JSONValue): Pick<Value, 'text' | 'isNumber' | 'compoun
 
 /** The key by which a person would tell this item of a list from the others. */
 export function nameKeyOf(item: JSONValue): string | undefined {
-  const keys = Array.isArray(item) || !itemsOf(item) ? [] : Object.entries(item as object)
-  const names = keys.filter(([key, value]) => isNameKey(key) && !itemsOf(value as JSONValue)).map(([key]) => key)
+  if (typeof item !== 'object' || item === null || Array.isArray(item)) return undefined
+  const names = Object.keys(item).filter(key => isNameKey(key) && !itemsOf(item[key]))
   return names.find(key => /name$/i.test(key)) ?? names[0]
 }
 

@@ -1,0 +1,46 @@
+// Notices when a key is read that its JSON object has several times. JSON.parse silently keeps only the last value.
+
+/** A list or object whose end has not been reached. */
+interface Open {
+  /** If a later value has replaced it, this is that one, which can only be reached by reading the repeated key. */
+  parsed: object
+  /** the key or index of its current item */
+  at: string | number
+  keys: Set<string>
+}
+
+const tokens = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[[\]{},]/g
+
+/** `root` is the parsed `text`. From now on, each repeated key that is read in it is added to the returned set. */
+export function watchRepeatedKeys(text: string, root: unknown): ReadonlySet<string> {
+  const read = new Set<string>()
+  const outer: Open[] = []
+  let open = opened([root])
+  for (const [token, name = '', colon] of text.matchAll(tokens)) {
+    if (colon) {
+      const key = JSON.parse(name) as string
+      if (open.keys.has(key)) watch(open.parsed, key, read)
+      open.keys.add(key)
+      open.at = key
+    } else if (token === '[' || token === '{') {
+      outer.push(open)
+      open = opened(Object.getOwnPropertyDescriptor(open.parsed, open.at)?.value)
+    } else if (token === ']' || token === '}') open = outer.pop() ?? open
+    else if (token === ',' && typeof open.at === 'number') open.at += 1
+  }
+  return read
+}
+
+function opened(value: unknown): Open {
+  return { parsed: Object(value) as object, at: 0, keys: new Set() }
+}
+
+function watch(owner: object, key: string, read: Set<string>): void {
+  const value: unknown = Object.getOwnPropertyDescriptor(owner, key)?.value
+  if (value === undefined) return
+  const get = (): unknown => {
+    read.add(key)
+    return value
+  }
+  Reflect.defineProperty(owner, key, { get })
+}
