@@ -87,14 +87,24 @@ export function maskedText(text: string): string {
     .join('\n')
 }
 
-/** In a row of a table, pads the words that a mask has shortened, because columns are found by their position. */
+/**
+ * Keeps the positions in a row of a table, because its columns are found by them. A single space may or may not end a
+ * column, so a mask before one is lengthened: padding would add a gap.
+ */
 function alignedLike(original: string, line: string): string {
   if (line === original || !/\S  /.test(original)) return line
-  const [before, words] = [original, line].map(one => one.split(/(?<= )(?=\S)/)) as [string[], string[]]
-  if (before.length !== words.length) return line
-  const padded = (word: string, index: number): string =>
-    word + ' '.repeat(Math.max(0, widthOf(before[index] ?? '') - widthOf(word)))
-  return [...words.slice(0, -1).map(padded), words.at(-1)].join('')
+  const widened = (word: string, lacking: number): string =>
+    /\S $/.test(word) ? word.replace(mask, mask.repeat(lacking + 1)) : word
+  const padded = (cell: string, lacking: number): string => cell + ' '.repeat(lacking)
+  return filled(original, filled(original, line, /(?<= )(?=\S)/, widened), /(?<=  )(?=\S)/, padded)
+}
+
+/** Gives `fill` each part but the last, with the width that it has lost. Lines that split differently stay as they are. */
+function filled(original: string, line: string, at: RegExp, fill: (part: string, lacking: number) => string): string {
+  const [before, parts] = [original.split(at), line.split(at)]
+  if (before.length !== parts.length) return line
+  const lacking = (part: string, index: number): number => Math.max(0, widthOf(before[index] ?? '') - widthOf(part))
+  return [...parts.slice(0, -1).map((part, index) => fill(part, lacking(part, index))), parts.at(-1)].join('')
 }
 
 /** Also masks a value by the label before it, and a cell by the heading above it. */
