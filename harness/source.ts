@@ -66,7 +66,7 @@ export function goesToConsole(source: Source, target: Target, node: TargetNode):
   return source.command !== undefined && 'onNodes' in target && hasConsole(node) && !goesToShell(source, target, node)
 }
 
-/** Throws if that machine's console could not be sent it. Call it before a change that only this action can undo. */
+/** Throws if the console's encoding lacks a character of the action. Call it before a change that the action undoes. */
 export function requireTypable(called: string, action: SourceLike | undefined, name: string, access: Access): void {
   const why = action && access.whyUntypable?.(called, longForm(action), name)
   if (why) throw new Error(why)

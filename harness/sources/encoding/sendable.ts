@@ -10,4 +10,6 @@ export function requireSendable(source: Source, place: Place, isTyped: boolean):
   if ((source.url ?? source.page) !== undefined) requestAt(source, place, true)
   else if (isTyped) filledIn(source.command ?? '', place, asWords)
   else withValuesQuoted(source, place, true)
+  for (const answer of Object.values(source.answers ?? {}))
+    if (typeof answer === 'string') filledIn(answer, place, asWords)
 }

@@ -295,6 +295,14 @@ describe('on a console', () => {
     expect([(await heal()).left, remaining(), received]).toEqual([[], [], []])
   })
 
+  test('nothing is changed if an answer of `undo` has a value with special characters', async () => {
+    const { t, ended, received } = await gateway([])
+    await t.read({ clientCommand: 'echo "Lab (old)"' }, { name: 'old' })
+    const undo = { command: 'rename', answers: { Name: '$HAYWIRE_VALUE_OLD' }, expect: 'OK' }
+    expect(await ended(t.run('user add monitor', { on: 'a', undo }))).toContain('`undo` could not run')
+    expect(received).toEqual([])
+  })
+
   test('an unknown error message does not prove the undo', async () => {
     const replies = {}
     const { t, heal } = await gateway(['admin'], replies)
