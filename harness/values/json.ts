@@ -32,7 +32,9 @@ export function selectJson(path: string, text: string, shown: string): Selection
   if (root === undefined) return doubted(`showed ${sayText(shown)}, which is not JSON`)
   const repeated = watchRepeatedKeys(text, root)
   const selection = follow(path, root)
-  return repeated.size > 0 ? doubted(`showed an object that has ${sayNames(repeated)} more than once`) : selection
+  return repeated.size > 0
+    ? doubted(`showed an object with a repeated key (${sayNames(repeated)}), so its value is unclear`)
+    : selection
 }
 
 function follow(path: string, root: JSONValue): Selection {
@@ -46,8 +48,9 @@ function follow(path: string, root: JSONValue): Selection {
     const missing = odd && `showed no ${segment.toString()} in ${placeOf(odd)}, but ${sayContent(odd.value)}`
     if (found.every(one => one.length === 0)) {
       const doubt = gap ?? missing ?? whyNoMatch(segment, nodes)
+      if (doubt !== undefined) return absent(doubt)
       const isEmptyList = !segments.some(picksItems) && nodes.every(({ value }) => itemsOf(value)?.length === 0)
-      return doubt === undefined ? { values: [], lack: `showed nothing at ${path}`, isEmptyList } : absent(doubt)
+      return { values: [], lack: `showed nothing at ${path}`, isEmptyList }
     }
     gap ??= missing && `${missing}: if that is right, select the others with a filter, or add \`count\``
     nodes = found.flat()
@@ -119,7 +122,7 @@ function picksItems({ selectors }: Segment): boolean {
 
 function sayContent(value: JSONValue): string {
   if (Array.isArray(value)) return `a list of ${value.length}`
-  return itemsOf(value) ? sayNames(Object.keys(value as object)) : sayText(JSON.stringify(value))
+  return typeof value === 'object' && value !== null ? sayNames(Object.keys(value)) : sayText(JSON.stringify(value))
 }
 
 /** A filter matches nothing for the wrong reason if no item has its key, or if only the letter case differs. */

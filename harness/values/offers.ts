@@ -7,6 +7,7 @@ import { nameColumnOf, placeOfCell, selectCells } from './cells.ts'
 import type { CellSelector, Selector } from './exact-read.ts'
 import { placesAmong, selectFields } from './fields.ts'
 import { nameKeyOf, parseJson, valueOf as jsonValueOf } from './json.ts'
+import { isRepeated, watchRepeatedKeys } from './repeated-keys.ts'
 import type { Cell, Field, Layout, Row, Table } from './layout.ts'
 import { library } from './libraries.ts'
 import { metricValue, samplesIn } from './metrics.ts'
@@ -37,7 +38,10 @@ const mostLevels = 30
 export function offersIn(output: Readable): Offer[] {
   const text = displayed(output.text)
   const json = /^\s*[[{]/.test(text) ? parseJson(text) : undefined
-  if (json !== undefined) return inJson(json, json, [], '$')
+  if (json !== undefined) {
+    watchRepeatedKeys(text, json)
+    return inJson(json, json, [], '$')
+  }
   if (output.layout) return inLayout(output.layout, output.layout.tables)
   const root = /^\s*</.test(text) ? parseXml(text)?.documentElement : undefined
   if (root) return inXml(root, `/${root.nodeName}`, 0)
@@ -76,7 +80,8 @@ function inJson(value: JSONValue, root: JSONValue, location: (string | number)[]
   return entries.flatMap(([key, item], index) => {
     const name = /^[a-z_]\w*$/i.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`
     const step = filters ? `[${filters[index] ?? index}]` : name
-    return inJson(item, root, [...location, filters ? index : key], path + step)
+    const offers = inJson(item, root, [...location, filters ? index : key], path + step)
+    return isRepeated(value, key) ? offers.map(offer => ({ ...offer, selector: () => undefined })) : offers
   })
 }
 

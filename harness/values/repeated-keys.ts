@@ -2,7 +2,7 @@
 
 /** A list or object whose end has not been reached. */
 interface Open {
-  /** If a later value has replaced it, this is that one, which can only be reached by reading the repeated key. */
+  /** Under a repeated key, this is the key's last value. That is harmless, because reaching it reads the key. */
   parsed: object
   /** the key or index of its current item */
   at: string | number
@@ -11,7 +11,7 @@ interface Open {
 
 const tokens = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[[\]{},]/g
 
-/** `root` is the parsed `text`. From now on, each repeated key that is read in it is added to the returned set. */
+/** Replaces each repeated key in `root`, the parsed `text`, with a getter that adds the key to the returned set. */
 export function watchRepeatedKeys(text: string, root: unknown): ReadonlySet<string> {
   const read = new Set<string>()
   const outer: Open[] = []
@@ -29,6 +29,11 @@ export function watchRepeatedKeys(text: string, root: unknown): ReadonlySet<stri
     else if (token === ',' && typeof open.at === 'number') open.at += 1
   }
   return read
+}
+
+/** Whether `watchRepeatedKeys` has found this key to be repeated. */
+export function isRepeated(owner: unknown, key: string): boolean {
+  return Object.getOwnPropertyDescriptor(owner, key)?.get !== undefined
 }
 
 function opened(value: unknown): Open {

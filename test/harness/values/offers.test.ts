@@ -24,6 +24,11 @@ test.for([...Object.entries(outputs), ['odd characters', odd], ['one word', 'ACT
   },
 )
 
+test('a repeated key is not listed', () => {
+  const { values } = listed('{"state":"down","state":"up","lag":3}')
+  expect(values.map(({ value }) => value)).toEqual(['3'])
+})
+
 test('a secret is not listed', () => {
   expect(JSON.stringify([listed(outputs.json), listed('User: admin\nPassword: tulip801')])).not.toContain('tulip801')
 })

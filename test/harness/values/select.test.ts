@@ -186,6 +186,10 @@ test.for([
   expect(said(keys, outputs[name])).toBe(sentence)
 })
 
+test('a repeated key does not hide a mistake in the path', () => {
+  expect(said('json: $.stat, equals: up', '{"c":1,"c":2,"state":"up"}')).toContain('but "c", "state"')
+})
+
 test.for([
   `json: $.id, equals: a`,
   `json: $.ok, equals: a, ignore: '^}'`,

@@ -28,6 +28,7 @@ test.for([
   ['n1    aZ3kP9xQ2mL7vB4nR8tY1wE6 up    ok', `n1    ${'…'.repeat(24)} up    ok`],
   ['n1    token=abcdefgh has expired   up', `n1    token=${'…'.repeat(8)} has expired   up`],
   ['User   Password        Role\nroot   correct horse   rw', 'User   Password        Role\nroot   …               rw'],
+  ['{"a":0,"a":[{"name":"password","value":"hunter2"}]}', '{"a":0,"a":[{"name":"password","value":"…"}]}'],
   ['{"motDePasse":"abc"}', '{"motDePasse":"…"}'],
   ['<password>\n<![CDATA[a<b]]></password>', '<password>\n<![CDATA[…]]></password>'],
   ['< Set-Cookie: id=abc; Path=/\n< Server: nginx', '< Set-Cookie: …\n< Server: nginx'],
