@@ -42,7 +42,7 @@ export function outageOf(
   const lastFailureBegan = failures[failures.findLastIndex(showsOutage) - 1]?.atMs ?? from
   const endErrorMs = failures.length === 0 ? paceMs : to - lastFailureBegan
   const others = attempts.filter(({ ok, atMs, node }) => !ok && atMs < toMs && node !== faulted)
-  const partialMs = lastInSeries(to, timesOf(others)) - to
+  const partialMs = lastInSeries(to, timesOf(others), acknowledged) - to
   const ms = Math.max(0, to - from - paceMs) + partialMs / 2
   const errorMs = paceMs + endErrorMs + partialMs / 2
   // Haywire counts a write as served if it has waited only briefly, and then reports no outage.
@@ -52,13 +52,17 @@ export function outageOf(
 
 /** The interval of Haywire's command probes. */
 const probeEveryMs = 1000
+/** If half of the connections fail, this many succeed in a row only once in a thousand times. */
+const beyondChance = 10
 
 /**
- * A proxy may alternate between the old and the new primary. While failures follow each other this closely, each of
- * Haywire's probes may fail, so its outage may end at any of them.
+ * A proxy may alternate between the old and the new primary, and chance decides which client gets the old one. So
+ * Haywire's outage may end at any later failure, until the successes between two rule that out.
  */
-function lastInSeries(start: number, failures: number[]): number {
-  return failures.reduce((last, atMs) => (atMs > last && atMs - last <= probeEveryMs ? atMs : last), start)
+function lastInSeries(start: number, failures: number[], acknowledged: number[]): number {
+  const continues = (last: number, next: number): boolean =>
+    next - last <= probeEveryMs || acknowledged.filter(atMs => atMs >= last && atMs < next).length < beyondChance
+  return failures.reduce((last, atMs) => (atMs > last && continues(last, atMs) ? atMs : last), start)
 }
 
 /** Haywire's writes end before its probes do. If an outage lasts beyond them, it reports only its length so far. */
