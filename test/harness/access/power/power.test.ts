@@ -212,7 +212,8 @@ test('a command that has ended, but left a daemon that holds its output, is not 
   const folder = mkdtempSync(join(tmpdir(), 'haywire-power-'))
   const file = join(folder, 'pids')
   const stop = new AbortController()
-  const status = `setsid sleep 600 & echo "$$ $!" > ${file}.new; mv ${file}.new ${file}; echo on`
+  // The daemon reports only once it has left the command's process group, which the abort kills.
+  const status = `setsid sh -c 'echo $0 $$ > ${file}.new; mv ${file}.new ${file}; exec sleep 600' $$ & echo on`
   const asked = commandPower({ status, on: '', off: '' }, 'primary-node').status(stop.signal)
   asked.catch(() => undefined)
   await until(() => existsSync(file))
