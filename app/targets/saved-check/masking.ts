@@ -8,6 +8,7 @@ import type { Target } from '../../../harness/target/target.ts'
 import { isSecretLabel } from '../../../harness/text/secret-labels.ts'
 import { isDistinctive, replaceSecrets, secretVariable } from '../../../harness/text/secrets-in-text.ts'
 import { maskedByStructure, secretValuesIn } from '../../../harness/values/masked.ts'
+import { watchRepeatedKeys } from '../../../harness/values/repeated-keys.ts'
 import { widthOf } from '../../../harness/values/text/lines.ts'
 import { redacted, redactJson, redactor } from '../../../reports/redact.ts'
 
@@ -74,8 +75,11 @@ function maskedData<Data>(data: Data, masked: (text: string) => string, name = '
 export function maskedText(text: string): string {
   const json = jsonIn(text)
   if (json !== undefined) {
+    const repeated = watchRepeatedKeys(text, json)
     const masked = JSON.stringify(maskedData(json, maskedText))
-    const kept = masked === JSON.stringify(json) ? text : masked
+    // Only the text has the earlier values of a repeated key.
+    const written = repeated.size > 0 ? replaceSecrets(text, inItsForm, isCamelCase) : text
+    const kept = masked === JSON.stringify(json) ? written : masked
     return maskedByStructure({ text: kept }) ?? kept
   }
   const structured = isHtml(text) ? maskedHtml(text) : (maskedByStructure({ text }, inItsForm) ?? text)
@@ -93,13 +97,13 @@ export function maskedText(text: string): string {
  */
 function alignedLike(original: string, line: string): string {
   if (line === original || !/\S  /.test(original)) return line
-  const widened = (word: string, lacking: number): string =>
-    /\S $/.test(word) ? word.replace(mask, mask.repeat(lacking + 1)) : word
   const padded = (cell: string, lacking: number): string => cell + ' '.repeat(lacking)
+  const widened = (word: string, lacking: number): string =>
+    word.includes(mask) && /\S $/.test(word) ? word.replace(mask, mask.repeat(lacking + 1)) : padded(word, lacking)
   return filled(original, filled(original, line, /(?<= )(?=\S)/, widened), /(?<=  )(?=\S)/, padded)
 }
 
-/** Gives `fill` each part but the last, with the width that it has lost. Lines that split differently stay as they are. */
+/** Gives `fill` each part but the last, with the width that it has lost, unless the lines split differently. */
 function filled(original: string, line: string, at: RegExp, fill: (part: string, lacking: number) => string): string {
   const [before, parts] = [original.split(at), line.split(at)]
   if (before.length !== parts.length) return line

@@ -29,6 +29,12 @@ test.for([
   ['n1    token=abcdefgh has expired   up', `n1    token=${'…'.repeat(8)} has expired   up`],
   ['User   Password        Role\nroot   correct horse   rw', 'User   Password        Role\nroot   …               rw'],
   ['{"a":0,"a":[{"name":"password","value":"hunter2"}]}', '{"a":0,"a":[{"name":"password","value":"…"}]}'],
+  [
+    'User  Password Role\nroot  12345678 rw\nbob   hunter2  ro',
+    'User  Password Role\nroot  0        rw\nbob   …        ro',
+  ],
+  ['{"a":{"password":"hunter2"},"a":0}', '{"a":{"password":"…"},"a":0}'],
+  ['{"password":"hunter2","password":""}', '{"password":"…","password":""}'],
   ['{"motDePasse":"abc"}', '{"motDePasse":"…"}'],
   ['<password>\n<![CDATA[a<b]]></password>', '<password>\n<![CDATA[…]]></password>'],
   ['< Set-Cookie: id=abc; Path=/\n< Server: nginx', '< Set-Cookie: …\n< Server: nginx'],
