@@ -6,8 +6,7 @@ import { valuesOfCell } from './attributes.ts'
 import { nameColumnOf, placeOfCell, selectCells } from './cells.ts'
 import type { CellSelector, Selector } from './exact-read.ts'
 import { placesAmong, selectFields } from './fields.ts'
-import { nameKeyOf, parseJson, valueOf as jsonValueOf } from './json.ts'
-import { isRepeated, watchRepeatedKeys } from './repeated-keys.ts'
+import { nameKeyOf, parseJson, selectJson, valueOf as jsonValueOf } from './json.ts'
 import type { Cell, Field, Layout, Row, Table } from './layout.ts'
 import { library } from './libraries.ts'
 import { metricValue, samplesIn } from './metrics.ts'
@@ -38,10 +37,7 @@ const mostLevels = 30
 export function offersIn(output: Readable): Offer[] {
   const text = displayed(output.text)
   const json = /^\s*[[{]/.test(text) ? parseJson(text) : undefined
-  if (json !== undefined) {
-    watchRepeatedKeys(text, json)
-    return inJson(json, json, [], '$')
-  }
+  if (json !== undefined) return inJson(json, { text, root: json }, [], '$')
   if (output.layout) return inLayout(output.layout, output.layout.tables)
   const root = /^\s*</.test(text) ? parseXml(text)?.documentElement : undefined
   if (root) return inXml(root, `/${root.nodeName}`, 0)
@@ -71,17 +67,23 @@ function fixed(value: Value, selector: Selector): Offer {
   return { value, selector: () => selector }
 }
 
-function inJson(value: JSONValue, root: JSONValue, location: (string | number)[], path: string): Offer[] {
+function inJson(
+  value: JSONValue,
+  whole: { text: string; root: JSONValue },
+  location: (string | number)[],
+  path: string,
+): Offer[] {
   const entries = typeof value === 'object' && value !== null ? Object.entries(value) : []
-  if (entries.length === 0)
-    return [fixed(jsonValueOf(new (library('json-p3').JSONPathNode)(value, location, root)), { json: path })]
+  if (entries.length === 0) {
+    const selector = (): Selector | undefined => (selectJson(path, whole.text, '').doubt ? undefined : { json: path })
+    return [{ value: jsonValueOf(new (library('json-p3').JSONPathNode)(value, location, whole.root)), selector }]
+  }
   if (location.length >= mostLevels) return []
   const filters = Array.isArray(value) ? uniquely(value.map(filterFor)) : undefined
   return entries.flatMap(([key, item], index) => {
     const name = /^[a-z_]\w*$/i.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`
     const step = filters ? `[${filters[index] ?? index}]` : name
-    const offers = inJson(item, root, [...location, filters ? index : key], path + step)
-    return isRepeated(value, key) ? offers.map(offer => ({ ...offer, selector: () => undefined })) : offers
+    return inJson(item, whole, [...location, filters ? index : key], path + step)
   })
 }
 

@@ -2,7 +2,7 @@
 
 /** A list or object whose end has not been reached. */
 interface Open {
-  /** Under a repeated key, this is the key's last value. That is harmless, because reaching it reads the key. */
+  /** Under a repeated key, this may be another value than the text's. Any path to it reads that key first. */
   parsed: object
   /** the key or index of its current item */
   at: string | number
@@ -29,11 +29,6 @@ export function watchRepeatedKeys(text: string, root: unknown): ReadonlySet<stri
     else if (token === ',' && typeof open.at === 'number') open.at += 1
   }
   return read
-}
-
-/** Whether `watchRepeatedKeys` has found this key to be repeated. */
-export function isRepeated(owner: unknown, key: string): boolean {
-  return Object.getOwnPropertyDescriptor(owner, key)?.get !== undefined
 }
 
 function opened(value: unknown): Open {
