@@ -57,7 +57,7 @@ const beyondChance = 10
 
 /**
  * A proxy may alternate between the old and the new primary, and chance decides which client gets the old one. So
- * Haywire's outage may end at any later failure, until the successes between two rule that out.
+ * Haywire's outage may end at any later failure, until too many writes in a row succeed for that.
  */
 function lastInSeries(start: number, failures: number[], acknowledged: number[]): number {
   const continues = (last: number, next: number): boolean =>
