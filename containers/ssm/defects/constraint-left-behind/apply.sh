@@ -4,10 +4,9 @@ set -eu
 start=/usr/lib/ssm/console/ha_cluster_start
 cat > /usr/lib/ssm/leave-constraint <<'SCRIPT'
 #!/bin/sh
-for try in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
-  cibadmin --modify --allow-create --scope constraints --xml-text '<rsc_location id="cli-prefer-web" rsc="web" node="primary-node" score="1"/>' && exit 0
-  sleep 1
-done
+# Until the server has joined, the other one's configuration can still replace what is written here.
+until cibadmin --query --xpath "//node_state[@uname='$(crm_node --name)'][@join='member']" >/dev/null 2>&1; do sleep 1; done
+cibadmin --modify --allow-create --scope constraints --xml-text '<rsc_location id="cli-prefer-web" rsc="web" node="primary-node" score="1"/>'
 SCRIPT
 chmod +x /usr/lib/ssm/leave-constraint
 sed -i '0,/^[^#]/s//\n&/' $start
@@ -16,7 +15,8 @@ cat > $start <<'SCRIPT'
 #!/bin/sh
 /usr/lib/ssm/console/ha_cluster_start.product "$@"
 code=$?
-setsid /usr/lib/ssm/leave-constraint >/dev/null 2>&1 &
+# A background job could still get the hangup of the terminal.
+systemd-run --quiet --collect /usr/lib/ssm/leave-constraint
 exit $code
 SCRIPT
 chmod 755 $start $start.product
