@@ -107,18 +107,22 @@ test('taking evidence away never turns a failure of evidence into a pass', () =>
   }
 })
 
-test('a quarter of an hour, a quarter of a million events, is judged with a few seconds of work', () => {
-  const long = { ...plannedHandover, settled: 900_000 }
-  const history = tell(long)
-  expect(history.length).toBeGreaterThan(250_000)
-  const [view] = scenariosOf(history)
-  // Time of this process, not of the clock: other work on the machine is not the judge's fault.
-  const before = process.cpuUsage()
-  const verdicts = judgeScenario(view!)
-  scenarioOutages(view!)
-  const { user, system } = process.cpuUsage(before)
-  expect((user + system) / 1000).toBeLessThan(5000)
-  expect(verdicts.filter(({ verdict }) => verdict !== 'pass')).toEqual([])
+test('the work of judging grows linearly, up to a quarter of an hour and a quarter of a million events', () => {
+  const judged = (settled: number) => {
+    const history = tell({ ...plannedHandover, settled })
+    const [view] = scenariosOf(history)
+    const before = process.threadCpuUsage()
+    const verdicts = judgeScenario(view!)
+    scenarioOutages(view!)
+    const cpu = process.threadCpuUsage(before).user
+    expect(verdicts.filter(({ verdict }) => verdict !== 'pass')).toEqual([])
+    return { events: history.length, cpu }
+  }
+  const short = judged(900_000 / 16)
+  const long = judged(900_000)
+  expect(long.events).toBeGreaterThan(250_000)
+  // Only the ratio is the same on a slow host and a fast one. Quadratic work would grow 256 times.
+  expect(long.cpu / short.cpu).toBeLessThan(48)
 })
 
 test('a torn last line costs that line only', () => {
