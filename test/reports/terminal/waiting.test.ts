@@ -79,6 +79,9 @@ test('a run that is silent for 20 s says what it waits for, also among several s
     ),
   ).toBe('80.0 s  keeping the fault to watch the degraded cluster (17 s)')
   expect(await after(note(81_000, { id: 'degraded', phase: 'end' }))).toBe('100.0 s  checking "look" for 60s (38 s)')
+  expect(await after({ t: 112_000, type: 'step', step: '#3', title: 'watch', for: '0s', phase: 'begin' })).toBe(
+    '120.0 s  waiting for the step "watch" (8 s)',
+  )
 })
 
 test('a wait outside a scenario reminds until it is over', async () => {
