@@ -129,7 +129,7 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
     async () => {
       const script = join(temporaryFolder(), 'recorder.py')
       writeFileSync(script, recorderScript(ssm.record.script))
-      // The program answers once, and ends when it is asked again.
+      // The program answers once, and ends when it is asked again. Each sample waits for it, however slow the host is.
       const samples = `import json, sys
 ${clocksInNs}
 recorder = {'__name__': 'recorder'}
@@ -138,16 +138,11 @@ class Silent:
     def look(self, now): return None, None
 recorder.update(PSQL=['sh', '-c', 'read question; echo "t|on"; read another'], Quorum=Silent)
 recorder['PSQL_AGAIN_NS'] = recorder['DATABASE_SILENT_NS'] = 10**15
+recorder['ANSWER_S'] = 3600
 look = recorder['looker']({'vip': '10.0.0.12', 'port': 1})
-def role():
-    time.sleep(0.01)
-    value = look(time.monotonic_ns())
-    return value and value['role']
-while role() != 'standby': pass
-seen = 'standby'
-while seen == 'standby': seen = role()
-print(json.dumps([seen] + [role() for _ in range(9)]))`
-      expect(await python(samples, [script], null, program)).toEqual(Array(10).fill('down'))
+values = [look(time.monotonic_ns()) for _ in range(11)]
+print(json.dumps([value and value['role'] for value in values]))`
+      expect(await python(samples, [script], null, program)).toEqual(['standby', ...Array(10).fill('down')])
     },
   )
 })
