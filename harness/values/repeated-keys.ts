@@ -1,4 +1,4 @@
-// Notices when a key is read that its JSON object has several times. JSON.parse silently keeps only the last value.
+// Finds the keys that a JSON object has several times. JSON.parse silently keeps only the last value.
 
 /** A list or object whose end has not been reached. */
 interface Open {
@@ -29,6 +29,27 @@ export function watchRepeatedKeys(text: string, root: unknown): ReadonlySet<stri
     else if (token === ',' && typeof open.at === 'number') open.at += 1
   }
   return read
+}
+
+/** Gives `replace` each member that a later one with its key hides, as an object of its own. Inner ones come first. */
+export function replaceHiddenMembers(text: string, replace: (object: string) => string): string {
+  const parts = text.split(/("[^"\\]*(?:\\.[^"\\]*)*"(?:\s*:)?|[{}])/)
+  const objects: { starts: number[]; latest: Map<string, number> }[] = []
+  for (const [index, part] of parts.entries()) {
+    if (part === '{') objects.push({ starts: [], latest: new Map() })
+    if (part === '}') objects.pop()
+    const open = objects.at(-1)
+    if (!open || !part.endsWith(':')) continue
+    const key = JSON.parse(part.slice(0, -1)) as string
+    const hidden = open.latest.get(key)
+    open.latest.set(key, open.starts.push(index) - 1)
+    if (hidden === undefined) continue
+    const [from = 0, to] = open.starts.slice(hidden, hidden + 2)
+    const member = parts.slice(from, to).join('')
+    const comma = member.lastIndexOf(',')
+    parts.fill('', from, to)[from] = replace(`{${member.slice(0, comma)}}`).slice(1, -1) + member.slice(comma)
+  }
+  return parts.join('')
 }
 
 function opened(value: unknown): Open {

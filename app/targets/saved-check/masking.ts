@@ -8,7 +8,7 @@ import type { Target } from '../../../harness/target/target.ts'
 import { isSecretLabel } from '../../../harness/text/secret-labels.ts'
 import { isDistinctive, replaceSecrets, secretVariable } from '../../../harness/text/secrets-in-text.ts'
 import { maskedByStructure, secretValuesIn } from '../../../harness/values/masked.ts'
-import { watchRepeatedKeys } from '../../../harness/values/repeated-keys.ts'
+import { replaceHiddenMembers } from '../../../harness/values/repeated-keys.ts'
 import { widthOf } from '../../../harness/values/text/lines.ts'
 import { redacted, redactJson, redactor } from '../../../reports/redact.ts'
 
@@ -73,15 +73,7 @@ function maskedData<Data>(data: Data, masked: (text: string) => string, name = '
 }
 
 export function maskedText(text: string): string {
-  const json = jsonIn(text)
-  if (json !== undefined) {
-    const repeated = watchRepeatedKeys(text, json)
-    const masked = JSON.stringify(maskedData(json, maskedText))
-    // Only the text has the earlier values of a repeated key.
-    const written = repeated.size > 0 ? replaceSecrets(text, inItsForm, isCamelCase) : text
-    const kept = masked === JSON.stringify(json) ? written : masked
-    return maskedByStructure({ text: kept }) ?? kept
-  }
+  if (jsonIn(text) !== undefined) return maskedJson(replaceHiddenMembers(text, maskedJson))
   const structured = isHtml(text) ? maskedHtml(text) : (maskedByStructure({ text }, inItsForm) ?? text)
   const cookieless = maskedParameters(structured).replace(/(\b(?:set-)?cookie: *)\S.*/gi, `$1${mask}`)
   const originals = text.split('\n')
@@ -89,6 +81,13 @@ export function maskedText(text: string): string {
     .split('\n')
     .map((line, index) => alignedLike(originals[index] ?? line, line))
     .join('\n')
+}
+
+function maskedJson(text: string): string {
+  const json: unknown = JSON.parse(text)
+  const masked = JSON.stringify(maskedData(json, maskedText))
+  const kept = masked === JSON.stringify(json) ? text : masked
+  return maskedByStructure({ text: kept }) ?? kept
 }
 
 /**
