@@ -6,7 +6,7 @@ import { valuesOfCell } from './attributes.ts'
 import { nameColumnOf, placeOfCell, selectCells } from './cells.ts'
 import type { CellSelector, Selector } from './exact-read.ts'
 import { placesAmong, selectFields } from './fields.ts'
-import { nameKeyOf, parseJson, selectJson, valueOf as jsonValueOf } from './json.ts'
+import { jsonPathMistake, nameKeyOf, parseJson, selectJson, valueOf as jsonValueOf } from './json.ts'
 import type { Cell, Field, Layout, Row, Table } from './layout.ts'
 import { library } from './libraries.ts'
 import { metricValue, samplesIn } from './metrics.ts'
@@ -75,7 +75,8 @@ function inJson(
 ): Offer[] {
   const entries = typeof value === 'object' && value !== null ? Object.entries(value) : []
   if (entries.length === 0) {
-    const selector = (): Selector | undefined => (selectJson(path, whole.text, '').doubt ? undefined : { json: path })
+    const selector = (): Selector | undefined =>
+      jsonPathMistake(path) || selectJson(path, whole.text, '').doubt ? undefined : { json: path }
     return [{ value: jsonValueOf(new (library('json-p3').JSONPathNode)(value, location, whole.root)), selector }]
   }
   if (location.length >= mostLevels) return []

@@ -27,6 +27,7 @@ test.for([...Object.entries(outputs), ['odd characters', odd], ['one word', 'ACT
 test('a repeated key is not listed', () => {
   const { values } = listed('{"state":"down","state":"up","lag":3}')
   expect(values.map(({ value }) => value)).toEqual(['3'])
+  expect(listed('[{"name":"\\u001b[32ma","state":"up"},{"name":"b"}]').values).toHaveLength(1)
   expect(listed('[{"name":"a","name":"b"},{"name":"c","state":"up"}]').values).toEqual([])
 })
 
