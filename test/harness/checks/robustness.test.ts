@@ -1,4 +1,4 @@
-// No history, however odd, makes a check throw or pass for want of evidence; and a long one is judged quickly.
+// No history, however odd, makes a check throw or pass for want of evidence; and the work is linear in its length.
 import { checks } from './literal.ts'
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
@@ -114,9 +114,9 @@ test('the work of judging grows linearly, up to a quarter of an hour and a quart
     const before = process.threadCpuUsage()
     const verdicts = judgeScenario(view!)
     scenarioOutages(view!)
-    const cpu = process.threadCpuUsage(before).user
+    const { user, system } = process.threadCpuUsage(before)
     expect(verdicts.filter(({ verdict }) => verdict !== 'pass')).toEqual([])
-    return { events: history.length, cpu }
+    return { events: history.length, cpu: user + system }
   }
   const short = judged(900_000 / 16)
   const long = judged(900_000)
