@@ -1,6 +1,6 @@
 // A bare majority acknowledges writes. One of its standbys loses power, and then forms a majority with the nodes that
 // missed those writes. They survive only if that standby had synced them.
-import { membersWith, othersThan, scenario } from 'haywire'
+import { membersWith, message, othersThan, scenario } from 'haywire'
 import { freezeNode, powerOff } from 'haywire/faults'
 
 export default scenario(
@@ -21,7 +21,9 @@ export default scenario(
     t.stage('fault')
     const firstFreezes = await Promise.all(lagging.map(node => t.cluster.inject(freezeNode(node))))
     await t.expectServed([...current, standby])
-    await Promise.all(firstFreezes.map(fault => fault.hold('8s', t.signal)))
+    // Count from when writes resume. If the synchronous standby is frozen, the cluster chooses another, but may record
+    // that choice seconds later. Until then, it rightly refuses to fail over.
+    await t.story.pause(message('step.clients-go', 'clients go on for {time}', { time: '8s' }), '8s')
     const secondFreezes = await Promise.all(current.map(node => t.cluster.inject(freezeNode(node))))
     await using powerLoss = await t.cluster.inject(powerOff(standby))
     await powerLoss.heal()
