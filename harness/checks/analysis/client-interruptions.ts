@@ -15,7 +15,7 @@ import { faultsOf } from './faults.ts'
 import { onsetOf } from './in-flight.ts'
 import { describeGroup, partialOutagesOf } from './interruption-groups.ts'
 import { skewMs } from './joint-faults.ts'
-import { paceOf } from './ledger.ts'
+import { keptWritesOf, paceOf } from './ledger.ts'
 import { windowsOf } from './phases.ts'
 import { refusalIn } from './refusals.ts'
 import { isRefused, probeStreams, writeStream, type Stream } from './streams.ts'
@@ -177,7 +177,18 @@ function ofWrites(view: ScenarioView, stream: Stream, writes: Writes, found: Sta
       servedAt: from,
       isRefused: false,
       othersWaitedMs: isStallOnFaultedNode(view, stream, stall) ? 0 : undefined,
-      describe: () => `no ${writes.thing} was acknowledged for ${sayMs(mostMsOf(stall))}, ${sayPeriodOf(stall)}`,
+      describe: () =>
+        `no ${writes.thing} was acknowledged for ${sayMs(mostMsOf(stall))}, ${sayPeriodOf(stall)}` +
+        describeKeptWrites(view, stall),
     }
   })
+}
+
+/** Writes on kept connections do not end a stall. If they succeed during one, it may be only the logins that fail. */
+function describeKeptWrites(view: ScenarioView, { from, to }: TimeWindow): string {
+  const { length } = keptWritesOf(view).filter(
+    ({ outcome, invoked, completed }) => outcome === 'ok' && invoked > from && completed < to,
+  )
+  if (length === 0) return ''
+  return ` (except for ${length} ${length === 1 ? 'write' : 'writes'} on connections that stay open)`
 }

@@ -51,9 +51,11 @@ export interface Ledger {
 /** The operations, each from its invocation to its answer. Those on registers are in `registersOf`. */
 export const operationsOf = memoized((view): Operation[] => paired(evidenceOf(view).ops))
 
-/** The same with the writes on kept connections. */
+/** The writes on kept connections. */
+export const keptWritesOf = memoized((view): Operation[] => paired(evidenceOf(view).keptOps))
+
 const allOperationsOf = memoized((view): Operation[] => {
-  const kept = paired(evidenceOf(view).keptOps)
+  const kept = keptWritesOf(view)
   return kept.length === 0 ? operationsOf(view) : [...operationsOf(view), ...kept].sort((a, b) => a.invoked - b.invoked)
 })
 

@@ -83,3 +83,16 @@ test("a slow client's own pace is not part of an outage during recovery", () => 
   }
   expect([21.5, 22.5].map(verdictAfter)).toEqual(['pass', 'fail'])
 })
+
+test('writes on kept connections do not end a stall, but its failure counts those that succeeded within it', () => {
+  const kept = [ack(2.005, 'sent before'), ack(5, 'one'), refuse(6, 'no'), ack(9, 'two'), ack(12.005, 'answered after')]
+    .flat()
+    .map(event => ({ ...event, kept: true as const }))
+  const stall = [acks(0, 2), fault(2, 'cut'), refusals(2, 12), acks(12, 30), heal(25, 'cut')]
+  expect(judge(viewOf({ writeStallMs: 7000 }, ...stall, kept))).toMatchObject({
+    verdict: 'fail',
+    why:
+      'expected an acknowledged account at least every 7 s (writeStall); no account was acknowledged for 10 s, ' +
+      'from 2 s to 12 s (except for 2 writes on connections that stay open), after cut on primary-node',
+  })
+})
