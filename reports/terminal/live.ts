@@ -66,7 +66,7 @@ interface LiveState {
   /** the endpoints that have responded at least once */
   responded: Set<string>
   made: Map<string, Record<'ok' | 'fail' | 'info', number>>
-  /** whether each of the latest writes was acknowledged */
+  /** whether each of the latest writes was acknowledged, without those on kept connections */
   latestWrites: boolean[]
 }
 
@@ -143,7 +143,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       const counts = state.made.get(writes.thing) ?? { ok: 0, fail: 0, info: 0 }
       counts[event.phase] += 1
       state.made.set(writes.thing, counts)
-      state.latestWrites = [...state.latestWrites, event.phase === 'ok'].slice(-writesShown)
+      if (!event.kept) state.latestWrites = [...state.latestWrites, event.phase === 'ok'].slice(-writesShown)
       return []
     }
     case 'pause':

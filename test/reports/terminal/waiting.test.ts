@@ -65,6 +65,7 @@ test('a run that is silent for 20 s says what it waits for, also among several s
       { t: 59_900, type: 'sample', probe: 'vip-tcp', from: 'harness', error: 'timeout' },
       { t: 59_910, type: 'op', id: 1, client: 'accounts-1', f: 'create', value: 'x', phase: 'ok' },
       { t: 59_920, type: 'op', id: 2, client: 'accounts-1', f: 'create', value: 'y', phase: 'info' },
+      { t: 59_930, type: 'op', id: 3, client: 'accounts-2', f: 'create', value: 'z', phase: 'ok', kept: true },
     ),
   ).toBe('60.0 s  waiting for the step "b takes over" (18 s); 1 of the last 2 writes failed, VIP: no answer')
   const step = { t: 62_000, type: 'step', step: '#2', title: 'look', check: 'scenario-steps', for: '60s' } as const
