@@ -15,6 +15,7 @@ export async function failover(run: Watched): Promise<Figure> {
   const beganAt = now(run.clock)
   const ping = fping(endpoint, run.clock)
   await using _loss = await new Leases({ ...run, kinds: faultKinds }).inject(powerOff(active))
+  await run.untilEndpoint(false, '10s')
   await run.untilEndpoint(true, '60s')
   const view = await run.seenSince(beganAt)
   const pingSaidMs = await ping.stop()

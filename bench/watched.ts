@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { scenariosOf, type ScenarioView } from '../harness/check.ts'
 import type { Duration } from '../harness/time/duration.ts'
 import { followFacts, type Facts } from '../harness/history/facts.ts'
-import { endOfHistory, readHistory, type HistoryWriter, type SampleEvent } from '../harness/history/history.ts'
+import { readHistory, type HistoryWriter } from '../harness/history/history.ts'
 import { Journal } from '../harness/leases/journal.ts'
 import { beginRun } from '../app/run/begin.ts'
 import { startProbes } from '../app/run/probes.ts'
@@ -88,23 +88,17 @@ async function allSampled({ target, signal }: Bench, { changed, lastLook }: Fact
 function seeing(
   bench: Bench,
   historyPath: string,
-  { changed, lastLook }: Facts,
+  { changed, lastLook, lastSample }: Facts,
   clock: RunClock,
 ): Pick<Watched, 'untilEndpoint' | 'seenSince'> {
   const { signal } = bench
   const probeName = (): string => `${mainEndpoint(bench).name}-tcp`
   return {
     async untilEndpoint(answers, within) {
-      const after = endOfHistory(historyPath)
       await eventually(
         `the endpoint is ${answers ? 'up' : 'down'}`,
         async () => {
-          const samples = readHistory(historyPath, { after }).filter(
-            (event): event is SampleEvent =>
-              event.type === 'sample' && event.probe === probeName() && event.from === 'harness',
-          )
-          // Events are ordered by start time, but a sample that timed out is written after later ones.
-          const last = samples.at(-1)
+          const last = lastSample(probeName(), 'harness')
           return {
             value: last,
             satisfied: last !== undefined && (last.error === undefined) === answers,
