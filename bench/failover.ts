@@ -13,7 +13,7 @@ export async function failover(run: Watched): Promise<Figure> {
   const endpoint = mainEndpoint(run)
   const { active } = await roles(run)
   const beganAt = now(run.clock)
-  const ping = fping(endpoint, run.clock)
+  const ping = fping(endpoint)
   await using _loss = await new Leases({ ...run, kinds: faultKinds }).inject(powerOff(active))
   await run.untilEndpoint(false, '10s')
   await run.untilEndpoint(true, '60s')

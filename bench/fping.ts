@@ -1,11 +1,9 @@
 // Runs fping, the usual tool for measuring outages, at the same rate as Haywire's probes.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { createInterface } from 'node:readline'
 import { apply } from '../app/cli/doctor/fix.ts'
 import { findProgram } from '../harness/host/programs.ts'
 import { ExitError, exitCodes } from '../app/exit.ts'
-import { now, type RunClock } from '../harness/time/clock.ts'
 import type { Endpoint } from '../harness/endpoints/endpoint.ts'
 
 /** The same timeout that the probes use for a connection. */
@@ -18,29 +16,22 @@ export async function requireFping(say: (line: string) => void): Promise<void> {
 }
 
 interface Fping {
-  /** when each reply was printed, on the run's clock */
-  answers: number[]
   /** the outage that `fping -o` reports, in ms */
   stop(): Promise<number>
 }
 
-export function fping({ host, everyMs }: Pick<Endpoint, 'host' | 'everyMs'>, clock: RunClock): Fping {
+export function fping({ host, everyMs }: Pick<Endpoint, 'host' | 'everyMs'>): Fping {
   const child = spawn(
     findProgram('fping') ?? 'fping',
     ['--loop', '--outage', `--period=${everyMs}`, `--timeout=${answerLimitMs}`, host],
-    { stdio: ['ignore', 'pipe', 'pipe'] },
+    { stdio: ['ignore', 'ignore', 'pipe'] },
   )
   const ended = once(child, 'close')
-  const answers: number[] = []
-  createInterface(child.stdout).on('line', line => {
-    if (line.includes(' bytes, ')) answers.push(now(clock))
-  })
   let said = ''
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     said += text
   })
   return {
-    answers,
     async stop() {
       child.kill('SIGINT')
       await ended

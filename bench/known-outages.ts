@@ -1,5 +1,4 @@
-// Causes outages of known length, and measures Haywire's error and how soon a wait ends afterwards, compared with
-// fping.
+// Causes outages of known length. It compares Haywire's error with fping's, and measures how soon a wait ends.
 import { scenarioOutagesByObserver } from '../harness/systems/checks.ts'
 import { now, sinceStart } from '../harness/time/clock.ts'
 import { mainEndpoint, roles } from './bench.ts'
@@ -13,6 +12,7 @@ export async function knownOutages(run: Watched, times = 10): Promise<Figure[]> 
   const rounds: Round[] = []
   for (let round = 0; round < times; round += 1) rounds.push(await outage(active, `${round}`, run))
   const samplesOf = (read: (round: Round) => number): number[] => rounds.map(read)
+  const oneInterval = { name: 'one interval', samplesMs: [mainEndpoint(run).everyMs] }
   return [
     {
       name: `outage of ${dropMs / 1000} s: error of the measured length`,
@@ -25,14 +25,15 @@ export async function knownOutages(run: Watched, times = 10): Promise<Figure[]> 
       name: `outage of ${dropMs / 1000} s: error in sampling intervals`,
       samplesMs: samplesOf(({ ownErrorMs }) => ownErrorMs),
       shown: 1,
-      primitive: { name: 'one interval', samplesMs: [mainEndpoint(run).everyMs] },
+      primitive: oneInterval,
       mostRatio: 1.5,
     },
     {
       name: 'notice that service is back',
       samplesMs: samplesOf(({ wokenMs }) => wokenMs),
       shown: 0.95,
-      primitive: { name: "fping's next answer", samplesMs: samplesOf(({ pingedMs }) => pingedMs) },
+      // fping's next answer is no baseline: by chance, it comes at any time within that interval.
+      primitive: oneInterval,
       mostRatio: 8,
     },
   ]
@@ -43,7 +44,6 @@ interface Round {
   pingErrorMs: number
   /** after the end of the outage */
   wokenMs: number
-  pingedMs: number
 }
 
 /** The primary drops all packets to the endpoint's address. Its own health checks use lo and keep working. */
@@ -51,7 +51,7 @@ async function outage(active: string, id: string, run: Watched): Promise<Round> 
   const { clock, history } = run
   const endpoint = mainEndpoint(run)
   const beganAt = now(clock)
-  const ping = fping(endpoint, clock)
+  const ping = fping(endpoint)
   const wokenAfterSilence = async (): Promise<number> => {
     await run.untilEndpoint(false, '10s')
     await run.untilEndpoint(true, '10s')
@@ -70,12 +70,10 @@ async function outage(active: string, id: string, run: Watched): Promise<Round> 
   const seen = scenarioOutagesByObserver(view).find(
     ({ seenBy, ms }) => seenBy === `${endpoint.name}-tcp from harness` && ms > 0,
   )
-  const pingedAt = ping.answers.find(t => t > (from + to) / 2)
-  if (!seen || pingedAt === undefined) throw new Error(`an outage of ${dropMs} ms was not seen at all`)
+  if (!seen) throw new Error(`an outage of ${dropMs} ms was not seen at all`)
   return {
     ownErrorMs: Math.abs(seen.ms - dropMs),
     pingErrorMs: Math.abs(pingSaidMs - dropMs),
     wokenMs: wokenAt - to,
-    pingedMs: pingedAt - to,
   }
 }
