@@ -1,7 +1,9 @@
 // While other nodes serve, a failure on a node that is faulted or rejoining is recovery time, not an outage.
 import type { ScenarioView } from '../../check.ts'
 import { nodesOf } from '../analysis/evidence.ts'
-import { windowsOf } from '../analysis/phases.ts'
+import { limitOf } from '../analysis/format.ts'
+import { healthOf, windowsOf } from '../analysis/phases.ts'
+import type { Sample } from '../analysis/samples.ts'
 import { fewestFailures } from '../analysis/shares.ts'
 import { during } from '../analysis/sorted.ts'
 import {
@@ -16,6 +18,8 @@ import {
 import type { TimeWindow } from '../analysis/windows.ts'
 import { settlesMs } from './outages.ts'
 
+const unrecovered = ['faulted', 'failed-over', 'rejoining'] as const
+
 /** Whether the attempts went to such a node, or may have because their client picks nodes itself. */
 export function isOnFaultedNode(view: ScenarioView, stream: Stream, interruption: Interruption): boolean {
   // The first attempt may have been in flight when the fault began.
@@ -26,7 +30,37 @@ export function isOnFaultedNode(view: ScenarioView, stream: Stream, interruption
   // Health is sampled from the probes, and the workload's clients reconnect a little later than those.
   const nodes = faultedNodesIn(view, stream.surface ? failed : { ...failed, to: failed.to - settlesMs })
   if (stream.picksNodes) return nodes.length > 0 && isBadLuck(stream, interruption)
-  return stream.endpoints.nodesNeedEachOther && nodes.some(node => node === stream.node)
+  if (!stream.endpoints.nodesNeedEachOther || stream.node === undefined) return false
+  return nodes.includes(stream.node) || rejoinsAfterQuorumLoss(view, stream.node, stream.endpoints, failed)
+}
+
+/**
+ * A primary that stepped down for lack of a quorum and was replaced has to rejoin, and may restart several times to do
+ * so. With several primaries, the roles do not show that it was replaced.
+ */
+function rejoinsAfterQuorumLoss(
+  view: ScenarioView,
+  node: string,
+  { closed }: Stream['endpoints'],
+  failed: TimeWindow,
+): boolean {
+  const { primaries, services } = healthOf(view)
+  if (services || view.run?.target?.activeActive) return false
+  const rolesOf = (name: string): Sample[] => (primaries.get(name) ?? []).filter(({ state }) => state !== 'missing')
+  const wasPrimaryAt = (t: number): boolean => rolesOf(node).findLast(({ end }) => end <= t)?.state === 'good'
+  const limitMs = limitOf(view, 'convergenceMs')?.limit ?? 0
+  return (closed?.when(view) ?? []).some(loss => {
+    if (failed.from < loss.from || failed.to > loss.to + limitMs) return false
+    const since = { from: loss.to, to: failed.to }
+    const successors = nodesOf(view).filter(name => during(since, rolesOf(name)).some(({ state }) => state === 'good'))
+    return (
+      wasPrimaryAt(loss.from) &&
+      !wasPrimaryAt(loss.to) &&
+      successors.length > 0 &&
+      !successors.includes(node) &&
+      windowsOf(view, unrecovered).some(({ from, to }) => from <= loss.from && failed.to <= to)
+    )
+  })
 }
 
 /** Whether chance explains a streak of failures. */
@@ -71,6 +105,6 @@ export function spentOnFaultedNode(view: ScenarioView, stream: Stream, { from, t
 /** The nodes that were between a fault and their recovery for this whole time. */
 export function faultedNodesIn(view: ScenarioView, { from, to }: TimeWindow): string[] {
   return nodesOf(view).filter(node =>
-    windowsOf(view, ['faulted', 'failed-over', 'rejoining'], node).some(away => away.from <= from && to <= away.to),
+    windowsOf(view, unrecovered, node).some(away => away.from <= from && to <= away.to),
   )
 }

@@ -65,7 +65,10 @@ export const faultedNode: Tolerance = {
   allows:
     'failures on a faulted node until it has recovered: at its own endpoint, ' +
     'and, without shards, for up to half of the operations of a client that picks nodes itself',
-  reason: 'A node that is down, partitioned or rejoining cannot serve. The other nodes are judged as usual.',
+  reason:
+    'A node that is down, partitioned or rejoining cannot serve. If a sole primary steps down for lack of a quorum ' +
+    'and is replaced, it must also rejoin. Its own endpoint may then fail until the cluster has recovered, but for ' +
+    'no longer than `convergence` after the quorum is back. The other nodes are judged as usual.',
 }
 
 export const lateDuringAudits: Tolerance = {
