@@ -41,6 +41,11 @@ test('a primary that stepped down and was replaced may restart twice', () => {
   expect(verdictsOn({})).toEqual(['pass', 'pass'])
 })
 
+test('its rejoin must end within the limit for convergence, counted from when the quorum is back', () => {
+  expect(verdictsOn({ convergenceMs: 50_500 })).toEqual(['pass', 'pass'])
+  expect(verdictsOn({ convergenceMs: 49_000 })).toEqual(['pass', 'fail'])
+})
+
 test.for([
   ['it was a standby', { n1: '', n2: '0-10 45-140' }],
   ['it has stayed primary', { n1: '0-140', n2: '' }],
@@ -50,7 +55,10 @@ test.for([
   ['it lost its role only with a quorum', { n1: '0-50', n2: '52-140' }],
   ['no other node is seen to take over', { n2: '' }],
   ['the cluster is active-active', { target: { activeActive: true } }],
-  ['its rejoin takes too long', { convergenceMs: 45_000 }],
+  [
+    'the cluster has several services',
+    { target: { services: ['a', 'b'].map(name => ({ name, endpoints: ['web'] })) } },
+  ],
   ['its successor refuses too', { requests: [...restarts, refusing(60, 90, 'n2')] }],
   ['the cluster has recovered', { requests: [refusing(115, 138)] }],
 ] as const)('the survivor is not excused if %s', ([, told]) => {
