@@ -3,6 +3,7 @@ import { engineDisconnect, engineDisconnectKind } from '../../harness/faults/net
 import { nodeContracts, partitionContracts } from './any-node.ts'
 import { contractOnCluster, nodes, target, unreachable, untilHealthy } from './cluster.ts'
 import { powerLossContract } from './data-disks.ts'
+import { keyExchangeContract } from './key-exchange.ts'
 
 const [node = ''] = nodes
 
@@ -25,3 +26,4 @@ for (const contract of [
   contractOnCluster({ ...contract, ready: () => untilHealthy() })
 
 powerLossContract({ target, node: 'node-2', hasDisks: target.dataDirectories !== undefined })
+keyExchangeContract()

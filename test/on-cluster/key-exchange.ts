@@ -1,0 +1,24 @@
+// The built-in SSH client logs in to a real sshd that offers no elliptic curves, as on some hardened nodes.
+import { expect, onTestFinished, test } from 'vitest'
+import { accessTo } from '../../harness/systems/index.ts'
+import { output } from '../harness/faults/sandbox.ts'
+import { nodes, target } from './cluster.ts'
+
+const [node = ''] = nodes
+const port = 2222
+// The client takes seconds to verify a larger group than OpenSSH's smallest.
+const startSshd = `awk '$5 == 2047' /etc/ssh/moduli | grep . >/run/groups &&
+/usr/sbin/sshd -p ${port} -o PidFile=/run/groups.pid -o ModuliFile=/run/groups \\
+  -o KexAlgorithms=diffie-hellman-group-exchange-sha256`
+
+export function keyExchangeContract(): void {
+  test("the built-in client accepts OpenSSH's own Diffie-Hellman groups", async () => {
+    const access = accessTo(target)
+    onTestFinished(() => access.close())
+    await output(access.root(node), startSshd)
+    onTestFinished(async () => void (await output(access.root(node), 'kill $(cat /run/groups.pid)')))
+    const other = accessTo({ ...target, nodes: target.nodes.map(one => ({ ...one, root: { ...one.root, port } })) })
+    onTestFinished(() => other.close())
+    expect(await output(other.root(node), 'echo ${SSH_CONNECTION##* }')).toBe(String(port))
+  })
+}
