@@ -2,12 +2,14 @@
 import type { ScenarioView } from '../../../check.ts'
 import { isRecord, type ProbeReading } from '../../../checks/analysis/evidence.ts'
 import { healthOf, phaseAt, type Phase } from '../../../checks/analysis/phases.ts'
+import { primariesAt } from '../../../checks/analysis/primaries-at.ts'
 import { roundsOf, sampleOf, takenIn, type Sample } from '../../../checks/analysis/samples.ts'
 import { during } from '../../../checks/analysis/sorted.ts'
 import type { TimeWindow } from '../../../checks/analysis/windows.ts'
 import { upstreamsOf, wordsOf } from '../checks/readings.ts'
+import { expectedGapMs } from '../sampler/pace.ts'
 import { nodesOfShards, shardsIn } from '../topology/shard-members.ts'
-import { wrongAt, type Direction, type Upstream } from './direction.ts'
+import { upstreamProbe, wrongAt, type Direction, type Upstream } from './direction.ts'
 
 /** One round of answers. */
 export interface Observation extends Direction {
@@ -58,6 +60,23 @@ export function samplesIn(seen: Observation[]): Map<string, Sample[]> {
       return !value || (isChained && index < all.length - 1) ? [] : sampleOf(reading, wrongAt(node, value, round))
     })
   return new Map(seen[0]?.upstreams.keys().map(node => [node, seen.flatMap(round => samplesOf(node, round))]))
+}
+
+/**
+ * A good sample at `t`, if the node followed the primary both in its last answer before then and in its `next` one.
+ * Without it, the time until that next answer would not count as replication.
+ */
+export function followingAt(
+  view: ScenarioView,
+  t: number,
+  { node, next, direction }: { node: string; next: Sample | undefined; direction: Direction },
+): Sample[] {
+  if (next?.state !== 'good') return []
+  const window = { from: next.t - expectedGapMs(view, upstreamProbe), to: next.t }
+  const last = during(window, upstreamsOf(view).readings).findLast(one => one.node === node && one.t < next.t)
+  if (!last?.value || last.t > t || wrongAt(node, last.value, direction)) return []
+  // Before the failover, an upstream such as the VIP stood for the old primary.
+  return primariesAt(view, last.end).includes(direction.primary) ? [sampleOf({ t, end: t }, undefined)] : []
 }
 
 /** Without the faulted nodes, and without the standbys whose chain ran through a faulted standby. */

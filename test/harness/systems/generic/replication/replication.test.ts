@@ -88,6 +88,26 @@ describe('standbys-follow-the-primary', () => {
     expect(direction(before, ...rejoining, state(45, 100, 'b', { a: 'b', c: 'b' })).split(':')[0]).toBe(verdict)
   })
 
+  test.each([
+    ['has followed for 5 s since service returned', 'b', 15, 21, 'fail'],
+    ['has followed through the VIP for as long', 'vip', 15, 21, 'fail'],
+    ['has followed for less', 'b', 15, 20, 'pass'],
+    ['was last seen to follow the lost primary', 'a', 15, 21, 'pass'],
+    ['last named the VIP before the failover', 'vip', 10, 21, 'pass'],
+  ])('a break of a rarely asked survivor that %s', (_, upstream, lastAsked, breaks, verdict) => {
+    const asked = [
+      state(0, 10, 'a', { b: 'a', c: 'vip' }),
+      state(12, 18, 'b', { c: upstream }),
+      state(18, breaks, 'b', { c: 'b' }),
+      state(breaks, 26, 'b', {}),
+      state(26, 60, 'b', { c: 'b' }),
+      state(60, 100, 'b', { a: 'b', c: 'b' }),
+    ]
+      .flat()
+      .filter(({ node, probe, t }) => node !== 'c' || probe !== 'upstream' || t < lastAsked * 1000 || t >= 18_000)
+    expect(judged('standbys-follow-the-primary', {}, hit(10, 60, 'a'), writes(5, 15), asked).verdict).toBe(verdict)
+  })
+
   test('a survivor may follow the node that has returned, or let go for its failback', () => {
     const failedOver = [before, state(12, 40, 'b', { a: 'b', c: 'b' })]
     expect(direction(...failedOver, state(40, 100, 'b', { a: 'b', c: 'a' }))).toMatch(/^pass/)
