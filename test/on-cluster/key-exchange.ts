@@ -6,13 +6,14 @@ import { nodes, target } from './cluster.ts'
 
 const [node = ''] = nodes
 const port = 2222
-// The client takes seconds to verify a larger group than OpenSSH's smallest.
+// The client takes seconds to verify a group of more than 2048 bits, a size that this file writes as 2047.
 const startSshd = `awk '$5 == 2047' /etc/ssh/moduli | grep . >/run/groups &&
 /usr/sbin/sshd -p ${port} -o PidFile=/run/groups.pid -o ModuliFile=/run/groups \\
   -o KexAlgorithms=diffie-hellman-group-exchange-sha256`
 
 export function keyExchangeContract(): void {
   test("the built-in client accepts OpenSSH's own Diffie-Hellman groups", async () => {
+    expect(target.nodes[0].root.openSsh).toBeUndefined()
     const access = accessTo(target)
     onTestFinished(() => access.close())
     await output(access.root(node), startSshd)

@@ -2,7 +2,6 @@
 import type { ScenarioView } from '../../../check.ts'
 import { isRecord, type ProbeReading } from '../../../checks/analysis/evidence.ts'
 import { healthOf, phaseAt, type Phase } from '../../../checks/analysis/phases.ts'
-import { primariesAt } from '../../../checks/analysis/primaries-at.ts'
 import { roundsOf, sampleOf, takenIn, type Sample } from '../../../checks/analysis/samples.ts'
 import { during } from '../../../checks/analysis/sorted.ts'
 import type { TimeWindow } from '../../../checks/analysis/windows.ts'
@@ -62,21 +61,11 @@ export function samplesIn(seen: Observation[]): Map<string, Sample[]> {
   return new Map(seen[0]?.upstreams.keys().map(node => [node, seen.flatMap(round => samplesOf(node, round))]))
 }
 
-/**
- * A good sample at `t`, if the node followed the primary both in its last answer before then and in its `next` one.
- * Without it, the time until that next answer would not count as replication.
- */
-export function followingAt(
-  view: ScenarioView,
-  t: number,
-  { node, next, direction }: { node: string; next: Sample | undefined; direction: Direction },
-): Sample[] {
-  if (next?.state !== 'good') return []
-  const window = { from: next.t - expectedGapMs(view, upstreamProbe), to: next.t }
-  const last = during(window, upstreamsOf(view).readings).findLast(one => one.node === node && one.t < next.t)
-  if (!last?.value || last.t > t || wrongAt(node, last.value, direction)) return []
-  // Before the failover, an upstream such as the VIP stood for the old primary.
-  return primariesAt(view, last.end).includes(direction.primary) ? [sampleOf({ t, end: t }, undefined)] : []
+/** The node that a standby last named as its upstream, shortly before `t`. A VIP could still mean the old primary. */
+export function lastNamedBy(view: ScenarioView, standby: string, t: number): string | undefined {
+  const recent = during({ from: t - expectedGapMs(view, upstreamProbe), to: t }, upstreamsOf(view).readings)
+  const upstream = recent.findLast(({ node }) => node === standby)?.value
+  return upstream?.kind === 'node' ? upstream.name : undefined
 }
 
 /** Without the faulted nodes, and without the standbys whose chain ran through a faulted standby. */

@@ -19,7 +19,7 @@ import { expectedGapMs } from '../sampler/pace.ts'
 import { shardViews } from '../topology/each-service.ts'
 import { directionCheck, sayDirection, upstreamProbe, wrongIn } from './direction.ts'
 import { judgeWhileImpaired, standbyReconnects } from './impaired-primary.ts'
-import { amongSurvivors, followingAt, observationsIn, samplesIn, type Observation } from './observations.ts'
+import { amongSurvivors, lastNamedBy, observationsIn, samplesIn, type Observation } from './observations.ts'
 import { withoutStaleAnswers } from './stale-upstreams.ts'
 import { always } from '../../../checks/rules.ts'
 
@@ -155,17 +155,20 @@ function lostUpstreams(view: ScenarioView, phase: Phase, rule: TransitionRule): 
   if (!first) return []
   const [demotion] = confirmedBad(takenIn({ from: first.end, to }, healthOf(view).primaries.get(first.primary) ?? []))
   // Standbys may let go of the old primary before it steps down.
-  const end = demotion ? demotion.from - noticeMs : to
-  const term = { from: first === seen[0] ? phase.from : first.t, to: end, returning: [] }
+  const term = { from: first.t, to: demotion ? demotion.from - noticeMs : to, returning: [] }
   // A chain through a node that has returned is judged together with that node.
   const judged = seen.filter(
     ({ t, upstreams }) =>
       t < phase.to || !upstreams.values().some(one => one.kind === 'node' && !upstreams.has(one.name)),
   )
   const atAnyTime = { ...rule, limit: { ...rule.limit, limit: Infinity } }
+  const isFirstTerm = first === seen[0]
   return [...samplesIn(judged)].flatMap(([node, own]) => {
-    const samples = [...followingAt(view, phase.from, { node, next: own[0], direction: first }), ...own]
-    return judgeTransition(view, healthFrom(new Map([[node, samples]])), term, atAnyTime).broken
+    // A standby that was already following need not wait for its next sample to count as replicating.
+    const isAhead = isFirstTerm && own[0]?.state === 'good' && lastNamedBy(view, node, phase.from) === first.primary
+    const from = isAhead ? phase.from : term.from
+    const samples = isAhead ? [sampleOf({ t: from, end: from }, undefined), ...own] : own
+    return judgeTransition(view, healthFrom(new Map([[node, samples]])), { ...term, from }, atAnyTime).broken
   })
 }
 

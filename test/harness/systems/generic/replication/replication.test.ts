@@ -89,14 +89,13 @@ describe('standbys-follow-the-primary', () => {
   })
 
   test.each([
-    ['has followed for 5 s since service returned', 'b', 15, 21, 'fail'],
-    ['has followed through the VIP for as long', 'vip', 15, 21, 'fail'],
-    ['has followed for less', 'b', 15, 20, 'pass'],
-    ['was last seen to follow the lost primary', 'a', 15, 21, 'pass'],
-    ['last named the VIP before the failover', 'vip', 10, 21, 'pass'],
-  ])('a break of a rarely asked survivor that %s', (_, upstream, lastAsked, breaks, verdict) => {
+    ['has followed for 5.9 s since service returned', 'b', 21, 'fail'],
+    ['has followed for 4.9 s since then', 'b', 20, 'pass'],
+    ['still followed the lost primary just before then', 'a', 21, 'pass'],
+    ['named only the VIP just before then', 'vip', 21, 'pass'],
+  ])('a break of a rarely asked survivor that %s', (_, upstream, breaks, verdict) => {
     const asked = [
-      state(0, 10, 'a', { b: 'a', c: 'vip' }),
+      before,
       state(12, 18, 'b', { c: upstream }),
       state(18, breaks, 'b', { c: 'b' }),
       state(breaks, 26, 'b', {}),
@@ -104,8 +103,15 @@ describe('standbys-follow-the-primary', () => {
       state(60, 100, 'b', { a: 'b', c: 'b' }),
     ]
       .flat()
-      .filter(({ node, probe, t }) => node !== 'c' || probe !== 'upstream' || t < lastAsked * 1000 || t >= 18_000)
+      .filter(({ node, probe, t }) => node !== 'c' || probe !== 'upstream' || t < 15_000 || t >= 18_000)
     expect(judged('standbys-follow-the-primary', {}, hit(10, 60, 'a'), writes(5, 15), asked).verdict).toBe(verdict)
+  })
+
+  test('answers from before the new primary was seen do not count as following it', () => {
+    const asked = [state(12, 21, 'b', { c: 'vip' }), state(21, 24, 'b', {}), state(24, 100, 'b', { a: 'b', c: 'vip' })]
+      .flat()
+      .filter(({ node, probe, t }) => node !== 'b' || probe !== 'word' || t >= 19_000)
+    expect(judged('standbys-follow-the-primary', {}, hit(10, 12, 'a'), before, asked).verdict).toBe('pass')
   })
 
   test('a survivor may follow the node that has returned, or let go for its failback', () => {
