@@ -24,7 +24,7 @@ export function limitOf(view: ScenarioView, name: string): AppliedLimit | undefi
   const limit: unknown = view.bounds[name]
   if (typeof limit !== 'number' || !Number.isFinite(limit)) return undefined
   const source = view.begin?.boundSources?.[name] ?? view.run?.boundSources?.[name]
-  const amount = name.endsWith('Ms') ? sayMs(limit) : String(limit)
+  const amount = name.endsWith('Ms') ? sayMs(limit) : Number.isInteger(limit) ? limit : Number(limit.toPrecision(3))
   return { limit, said: `${amount} (${limitName(name)}${source ? `: ${source}` : ''})` }
 }
 
