@@ -48,6 +48,11 @@ export function formatAmount(amount: number, unit: Unit): string {
   return `${amount / factor}${name}`
 }
 
+/** Rounds an amount for display to three digits, or to a whole number if that has more. */
+export function readable(amount: number): number {
+  return amount >= 100 ? Math.round(amount) : Number(amount.toPrecision(3))
+}
+
 /** 1.1 × 1000 is 1100.0000000000002 in floating point. */
 function withoutFloatNoise(value: number): number {
   return Number(value.toPrecision(15))

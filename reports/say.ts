@@ -3,6 +3,7 @@ import { sayMs, saySeconds } from '../harness/time/duration.ts'
 import { message, nested } from '../harness/message.ts'
 import { sayShare, type Share, type Tally } from '../harness/presentation.ts'
 import { limitName } from '../harness/target/limit-names.ts'
+import { readable } from '../harness/units.ts'
 import type { OtherOutage } from './run-file.ts'
 
 /** An outage with its error bar: `412 ms ± 14 ms`. */
@@ -81,7 +82,7 @@ export function triedIn({ acknowledged, refused, unknown }: Tally): number {
 /** A limit, in the unit that its name ends in. */
 export function sayLimit(name: string, limit: number): string {
   if (name.endsWith('Ms')) return sayMs(limit)
-  const figure = Number(limit.toPrecision(3))
+  const figure = readable(limit)
   return name.endsWith('PerSecond')
     ? message('reason.per-second', '{figure} per second', { figure })
     : name.endsWith('Mb')

@@ -3,6 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { nobodyStates, setByPreset, setByScenario, setByTarget } from '../../scenario/scenario.ts'
 import { limitName } from '../../target/limit-names.ts'
+import { readable } from '../../units.ts'
 
 /** `at 12.34 s`: seconds since the run's start. */
 export function atTime(t: number): string {
@@ -24,7 +25,7 @@ export function limitOf(view: ScenarioView, name: string): AppliedLimit | undefi
   const limit: unknown = view.bounds[name]
   if (typeof limit !== 'number' || !Number.isFinite(limit)) return undefined
   const source = view.begin?.boundSources?.[name] ?? view.run?.boundSources?.[name]
-  const amount = name.endsWith('Ms') ? sayMs(limit) : Number.isInteger(limit) ? limit : Number(limit.toPrecision(3))
+  const amount = name.endsWith('Ms') ? sayMs(limit) : readable(limit)
   return { limit, said: `${amount} (${limitName(name)}${source ? `: ${source}` : ''})` }
 }
 
