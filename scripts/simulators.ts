@@ -5,11 +5,14 @@
 import { parseArgs } from 'node:util'
 import { startSimulator } from './demo/simulator.ts'
 import { runArguments } from './run-arguments.ts'
-import { readTries, runInLab, stageOf, type Ran } from './simulators/lab.ts'
+import { readTries, runInLab, stageOf, whyNoLab, type Ran } from './simulators/lab.ts'
 import { tryRewordings } from './simulators/rewordings.ts'
 import { interrupted, say, script, shown } from './stages.ts'
 import { checksFailedIn, countOne, countScenarios, sum, type Counts } from './summary.ts'
+import { exitCodes } from '../app/exit.ts'
 import { displayId } from '../harness/history/stored-ids.ts'
+
+const loopback = 'ssm-loopback'
 
 async function tryAll(systems: string[]): Promise<Counts> {
   let counts: Counts = { passed: 0, failed: 0, skipped: 0 }
@@ -29,7 +32,7 @@ async function tryAll(systems: string[]): Promise<Counts> {
 }
 
 function runOn(system: string, scenarios: string[], broken?: string): Promise<Ran> {
-  return system === 'ssm-loopback'
+  return system === loopback
     ? runOnLoopback(stageOf(system, broken), scenarios, broken)
     : runInLab(system, scenarios, { broken })
 }
@@ -50,6 +53,9 @@ await script(async () => {
   const seeds = Array.from({ length: Number(values.reworded ?? 0) }, (_, index) => Number(values.from) + index)
   if (values.reworded !== undefined && !(seeds.length > 0 && seeds.every(Number.isInteger)))
     throw new Error('--reworded and --from need whole numbers, as in --reworded 200 --from 17')
+  const needsLab = seeds.length > 0 || systems.length === 0 || systems.some(system => system !== loopback)
+  const unfit = needsLab ? await whyNoLab() : undefined
+  if (unfit !== undefined) return { code: exitCodes.unfit, next: `The simulators cannot run here: ${unfit}` }
   const counts = await (values.reworded === undefined ? tryAll(systems) : tryRewordings(readTries(), seeds))
   return { code: Math.min(counts.failed, 1), counts }
 })

@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { shown } from '../stages.ts'
 import { haywire } from '../steps.ts'
+import { provide } from '../test-needs.ts'
+import { whyNoTestPrograms } from '../test-programs.ts'
 
 /** The runs for one system. Defects are named as for `start --broken`. */
 export interface Tries {
@@ -25,6 +27,15 @@ export function readTries(): Record<string, Tries> {
 
 export function stageOf(system: string, broken: string | undefined): string {
   return `${system} simulator${broken === undefined ? '' : ` --broken ${broken}`}`
+}
+
+/** Installs what the simulators and Haywire's checks of them need, and resolves with what is still missing. */
+export async function whyNoLab(): Promise<string | undefined> {
+  const whyNo = provide(['browser', 'programs', 'root'])
+  await whyNo('programs')
+  return (
+    (await whyNo('root')) ?? (await whyNo('browser')) ?? whyNoTestPrograms(['ip', 'ping', 'openssl', 'curl', 'ssh'])
+  )
 }
 
 export function runInLab(
