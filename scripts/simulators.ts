@@ -17,7 +17,7 @@ const loopback = 'ssm-loopback'
 async function tryAll(systems: string[]): Promise<Counts> {
   let counts: Counts = { passed: 0, failed: 0, skipped: 0 }
   for (const [system, { healthy, broken }] of Object.entries(readTries())) {
-    if (systems.length > 0 && !systems.includes(system)) continue
+    if (!systems.includes(system)) continue
     const ran = await runOn(system, healthy)
     counts = sum(counts, countScenarios(ran.stdout, ran.exitCode))
     for (const [name, { scenario, check }] of Object.entries(broken)) {
@@ -49,11 +49,15 @@ async function runOnLoopback(stage: string, scenarios: string[], broken: string 
 
 await script(async () => {
   const options = { reworded: { type: 'string' }, from: { type: 'string', default: '1' } } as const
-  const { values, positionals: systems } = parseArgs({ options, allowPositionals: true })
+  const { values, positionals } = parseArgs({ options, allowPositionals: true })
   const seeds = Array.from({ length: Number(values.reworded ?? 0) }, (_, index) => Number(values.from) + index)
   if (values.reworded !== undefined && !(seeds.length > 0 && seeds.every(Number.isInteger)))
     throw new Error('--reworded and --from need whole numbers, as in --reworded 200 --from 17')
-  const needsLab = seeds.length > 0 || systems.length === 0 || systems.some(system => system !== loopback)
+  const known = Object.keys(readTries())
+  const systems = positionals.length > 0 ? positionals : known
+  if (!systems.every(system => known.includes(system)))
+    return { code: exitCodes.usage, next: `The simulators are: ${known.join(', ')}` }
+  const needsLab = seeds.length > 0 || systems.some(system => system !== loopback)
   const unfit = needsLab ? await whyNoLab() : undefined
   if (unfit !== undefined) return { code: exitCodes.unfit, next: `The simulators cannot run here: ${unfit}` }
   const counts = await (values.reworded === undefined ? tryAll(systems) : tryRewordings(readTries(), seeds))

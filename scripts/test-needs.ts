@@ -55,10 +55,10 @@ async function providePrograms(): Promise<string | undefined> {
 }
 
 /** Root in an unprivileged container cannot create namespaces either. */
-async function whyNoRoot(): Promise<string | undefined> {
+export async function whyNoRoot(): Promise<string | undefined> {
   return (await attempt`unshare --net --mount true`).ok ? undefined : 'namespaces and disks need root'
 }
 
-async function install(packages: string[]): Promise<void> {
+export async function install(packages: string[]): Promise<void> {
   if (packages.length > 0) await apply({ packages }, say).catch((error: unknown) => say(textOf(error)))
 }

@@ -11,6 +11,7 @@ const packageOf = {
   'mkfs.xfs': 'xfsprogs',
   pgrep: 'procps',
   python3: 'python3',
+  json_pp: 'perl',
   sudo: 'sudo',
   ssh: 'openssh-client',
   tcsh: 'tcsh',
@@ -23,6 +24,8 @@ const packageOf = {
   curl: 'curl',
   'redis-check-rdb': 'redis-tools',
 }
+
+export type TestProgram = keyof typeof packageOf
 
 /** Set by `npm test` once it has installed all of them. */
 export const installedVariable = 'HAYWIRE_TEST_PROGRAMS_INSTALLED'
@@ -43,6 +46,6 @@ export function whyNoTestPrograms(programs: string[] = Object.keys(packageOf)): 
   return missing.length > 0 ? `not installed: ${missing.join(', ')}` : undefined
 }
 
-export function missingPackages(): string[] {
-  return Object.entries(packageOf).flatMap(([program, name]) => (findProgram(program) ? [] : name))
+export function missingPackages(programs = Object.keys(packageOf) as TestProgram[]): string[] {
+  return programs.filter(program => !findProgram(program)).map(program => packageOf[program])
 }

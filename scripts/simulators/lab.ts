@@ -1,10 +1,11 @@
 // Runs scenarios against a simulator, in a lab of its own.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { whyNoBrowser } from '../container-engine.ts'
 import { shown } from '../stages.ts'
 import { haywire } from '../steps.ts'
-import { provide } from '../test-needs.ts'
-import { whyNoTestPrograms } from '../test-programs.ts'
+import { install, whyNoRoot } from '../test-needs.ts'
+import { missingPackages, whyNoTestPrograms, type TestProgram } from '../test-programs.ts'
 
 /** The runs for one system. Defects are named as for `start --broken`. */
 export interface Tries {
@@ -20,6 +21,7 @@ export interface Ran {
 }
 
 const folder = 'test/stand-ins'
+const programs: TestProgram[] = ['ip', 'ping', 'openssl', 'curl', 'ssh', 'json_pp']
 
 export function readTries(): Record<string, Tries> {
   return JSON.parse(readFileSync(join(folder, 'tries.json'), 'utf8')) as Record<string, Tries>
@@ -31,11 +33,10 @@ export function stageOf(system: string, broken: string | undefined): string {
 
 /** Installs what the simulators and Haywire's checks of them need, and resolves with what is still missing. */
 export async function whyNoLab(): Promise<string | undefined> {
-  const whyNo = provide(['browser', 'programs', 'root'])
-  await whyNo('programs')
-  return (
-    (await whyNo('root')) ?? (await whyNo('browser')) ?? whyNoTestPrograms(['ip', 'ping', 'openssl', 'curl', 'ssh'])
-  )
+  const noRoot = await whyNoRoot()
+  if (noRoot !== undefined) return noRoot
+  await install(missingPackages(programs))
+  return whyNoTestPrograms(programs) ?? whyNoBrowser()
 }
 
 export function runInLab(
