@@ -1,4 +1,4 @@
-// Every library path of every release can still be imported, with its values. signatures.test.ts covers the types.
+// Every library path of every release can still be imported, with its values.
 import { globSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
