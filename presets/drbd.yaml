@@ -80,5 +80,8 @@ onNodes:
     done
     echo "$upstream"
   logs: { failOn: Split-Brain detected|EXT4-fs error|terminated with signal 11 }
-# Two nodes that have the disk or the address do harm, even if only one of them commits.
-limits: { leaderOverlap: 0s }
+limits:
+  # DRBD's fence-peer handler may wait 90 s for Pacemaker's fencing. A promotion, a mount and a start follow.
+  outage: 3min
+  # Two nodes that have the disk or the address do harm, even if only one of them commits.
+  leaderOverlap: 0s

@@ -86,5 +86,8 @@ faults:
 guarantees: [no-primary-without-quorum, no-automatic-failback, no-stale-reads, reads-are-durable, linearizable]
 dataDirectories: [/var/lib/etcd, /etcd-data, /data, /bitnami/etcd]
 workload: { module: clients/etcd.mjs, perSecond: 9, connections: 12, cleanUp: remove }
-# A leader notices that it has lost quorum within two election timeouts, by default of 1 s each.
-limits: { leaderOverlap: 2s }
+limits:
+  # An election takes 1 to 2 s, and a request that went to the lost leader times out after 7 s.
+  outage: 15s
+  # A leader notices that it has lost quorum within two election timeouts, by default of 1 s each.
+  leaderOverlap: 2s

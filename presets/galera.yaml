@@ -111,8 +111,11 @@ clientCommands:
 # A graceful leave reduces the cluster's size: https://galeracluster.com/library/documentation/weighted-quorum.html
 guarantees: [no-primary-without-quorum, quorum-shrinks, no-record-stored-twice, no-stale-reads, reads-are-durable]
 dataDirectories: [/var/lib/mysql, /bitnami/mariadb]
-# When a node returns, queries wait up to 7.5 s for the members to agree (evs.install_timeout).
-limits: { recoveryGap: 7500ms }
+limits:
+  # A silent node is dropped after at most 15 s (evs.inactive_timeout), and the others have 7.5 s to agree.
+  outage: 30s
+  # When a node returns, queries wait up to 7.5 s for the members to agree (evs.install_timeout).
+  recoveryGap: 7500ms
 dependentKeys:
   - key: endpoints.sql
     if: { nodesAre: pods }

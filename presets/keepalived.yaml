@@ -20,5 +20,8 @@ onNodes:
   start: systemctl start keepalived
   services: [keepalived]
   logs: { units: [keepalived.service], failOn: exited due to segmentation fault|exited with permanent error }
-# The role is the address itself, so two nodes must never have it.
-limits: { leaderOverlap: 0s }
+limits:
+  # A backup takes over after three missed advertisements (3.6 s), and repeats its gratuitous ARP after 5 s.
+  outage: 15s
+  # The role is the address itself, so two nodes must never have it.
+  leaderOverlap: 0s

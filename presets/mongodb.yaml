@@ -226,5 +226,9 @@ guarantees: [no-primary-without-quorum, no-record-stored-twice]
 dataDirectories: [/data/db, /bitnami/mongodb, /bitnami]
 # A write to a lost primary hangs for up to 10 s. With this many at a time, it delays no other.
 workload: { module: clients/mongodb.mjs, perSecond: 5, connections: 60, cleanUp: remove }
-# Both sides of a partition act 10 s after the last heartbeat. Heartbeats are 2 s apart in each direction.
-limits: { demotion: 14s, leaderOverlap: 4s }
+limits:
+  # An election begins after 10 s (electionTimeoutMillis). A split vote repeats it, and a write may hang for 10 s.
+  outage: 45s
+  # Both sides of a partition act 10 s after the last heartbeat. Heartbeats are 2 s apart in each direction.
+  demotion: 14s
+  leaderOverlap: 4s

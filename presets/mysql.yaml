@@ -232,6 +232,9 @@ clientCommands:
   remove: eval "$SQL_FUNCTIONS"; change "$use; delete from $records $ours"
 guarantees: [no-record-stored-twice]
 dataDirectories: [/var/lib/mysql, /bitnami/mysql/data]
+limits:
+  # A group suspects a silent member after 5 s and expels it 5 s later. The new primary then applies its backlog.
+  outage: 60s
 dependentKeys:
   - key: endpoints.sql
     if: { nodesAre: pods }

@@ -112,8 +112,13 @@ clientCommands: { inImage: true }
 guarantees: [no-primary-without-quorum, no-record-stored-twice, records-keep-their-order]
 dataDirectories: [/data, /var/lib/nats]
 workload: { module: clients/nats.mjs, perSecond: 5, connections: 12, cleanUp: remove }
-# An election takes 4 to 9 s. A leader checks every 10 s whether it has been without quorum for 10 s.
-limits: { writeStall: 30s, demotion: 22s, leaderOverlap: 20s }
+limits:
+  # A leader without quorum steps down within 20 s, and an election takes up to 9 s.
+  outage: 30s
+  # A leader checks every 10 s whether it has been without quorum for 10 s.
+  writeStall: 30s
+  demotion: 22s
+  leaderOverlap: 20s
 dependentKeys:
   - key: checks.monitoring-port
     reliesOn: [onNodes.isPrimary, onNodes.healthCheck]

@@ -187,6 +187,9 @@ faults:
         "<rsc_location id=\"haywire-switchover\" rsc=\"$RESOURCE\"$role node=\"$node\" score=\"INFINITY\"/>"
     undo: cibadmin --delete --scope constraints --xml-text '<rsc_location id="haywire-switchover"/>'
 guarantees: [fencing]
+limits:
+  # Corosync needs 7 s, fencing may take 60 s (stonith-timeout), and a promotion and a start 20 s each.
+  outage: 2min
 dependentKeys:
   - key: checks.pacemaker-can-fail-over
     with: onNodes.env.RESOURCE

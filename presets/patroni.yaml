@@ -101,8 +101,12 @@ lockServicePorts: [2181, 2379, 8500] # ZooKeeper, etcd, Consul
 guarantees: [no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 dataDirectories:
   [/home/postgres/pgdata, /home/postgres/pgroot, /home/postgres/data, /var/lib/postgresql, /var/lib/postgresql/data]
-# If the synchronous standby is lost, writes stall until Patroni has chosen another.
-limits: { writeStall: 90s, leaderOverlap: 0s }
+limits:
+  # The leader key expires after 30 s (ttl). A loop and a retry take 10 s each, and a proxy's checks about 15 s.
+  outage: 90s
+  # If the synchronous standby is lost, writes stall until Patroni has chosen another.
+  writeStall: 90s
+  leaderOverlap: 0s
 dependentKeys:
   # The target may have replaced the health check because the API cannot be reached in this way.
   - key: onNodes.env.NODES_USE_API

@@ -223,6 +223,9 @@ guarantees: [no-record-stored-twice, records-keep-their-order]
 workload: { perSecond: 2, cleanUp: remove }
 # The official image's volume is the first since version 18, and the second before. The last is Percona's.
 dataDirectories: [/var/lib/postgresql, /var/lib/postgresql/data, /bitnami/postgresql, /data/db]
+limits:
+  # PostgreSQL has no failover of its own. repmgr promotes a standby after six attempts that are 10 s apart.
+  outage: 90s
 dependentKeys:
   - key: checks.no-publication-of-test-data
     if: { with: workload }

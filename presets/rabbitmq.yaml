@@ -194,4 +194,7 @@ faults:
         ra:transfer_leadership(Leader, {Group, Next})"
 dataDirectories: [/var/lib/rabbitmq, /var/lib/rabbitmq/mnesia, /bitnami/rabbitmq/mnesia]
 workload: { module: clients/rabbitmq.mjs, perSecond: 5, connections: 12, cleanUp: remove }
-limits: { leaderOverlap: 0s }
+limits:
+  # A silent node is dropped after 45 to 75 s (net_ticktime). An election and a new connection follow.
+  outage: 100s
+  leaderOverlap: 0s

@@ -334,8 +334,11 @@ faults:
       on_server -e cluster failover
 dataDirectories: [/data, /bitnami/redis/data, /bitnami/valkey/data]
 workload: { perSecond: 3 }
-# A deposed master calls itself master until it hears from the others, but refuses writes.
-limits: { leaderOverlap: null }
+limits:
+  # A master is suspected after 15 s (cluster-node-timeout), and the vote for its replica may take twice that.
+  outage: 60s
+  # A deposed master calls itself master until it hears from the others, but refuses writes.
+  leaderOverlap: null
 dependentKeys:
   - key: endpoints.slots
     reliesOn: [onNodes.isPrimary, onNodes.healthCheck]

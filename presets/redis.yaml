@@ -503,7 +503,10 @@ guarantees: [no-automatic-failback]
 dataDirectories: [/data, /bitnami/redis/data]
 # During an outage, each write starts its own clients. At a higher rate, they queue up on two busy cores.
 workload: { perSecond: 2, cleanUp: remove }
-limits: { leaderOverlap: 0s }
+limits:
+  # Sentinel suspects a master after 30 s (down-after-milliseconds). A vote, a promotion and a 10 s refresh follow.
+  outage: 60s
+  leaderOverlap: 0s
 dependentKeys:
   - key: endpoints.master
     reliesOn: onNodes.healthCheck

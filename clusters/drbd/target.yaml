@@ -23,5 +23,6 @@ capabilities: { nft: true, iptables: true, recorder: true, kernel: true }
 workload: { prefix: hw, perSecond: 1, cleanUp: remove }
 # The outage has no limit, because it depends on whether the machines are emulated.
 limits:
+  outage: 4min # the machines may be emulated
   writeStall: 4min # writes also stall if only the standby is lost, until it has been fenced
   failureDetection: 1min # scenarios keep a fault for longer than this

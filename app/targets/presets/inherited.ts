@@ -5,6 +5,7 @@ import type { Target } from '../../../harness/target/target.ts'
 import { isServiceId } from '../../../harness/target/untested.ts'
 import { depthOf } from '../../input/layers.ts'
 import { valueAt } from '../../input/mistakes.ts'
+import { isShipped } from './shipped.ts'
 import type { Merged } from './unusable.ts'
 
 const clientKeys = [
@@ -40,11 +41,13 @@ export function isLeftOut(id: string, target: Target): boolean {
   return kind !== undefined && valueAt(target, [kind === 'endpoint' ? 'doors' : 'checks', name]) === undefined
 }
 
-/** A file that sets `outage` over the limits of the preset that it extends speaks for the user. */
+/** A user's file that sets `outage` over the limits of the preset that it extends speaks for the user. */
 function presetLimitsIn({ value, layers }: Merged): LimitValues {
   const limits: LimitValues = Object(valueAt(value, ['bounds']))
   const ofOutage = depthOf(['bounds', 'outageMs'], layers)
-  const isOutageOwn = interruptionLimits.some(name => name in limits && depthOf(['bounds', name], layers) > ofOutage)
+  const isOutageOwn =
+    !isShipped(layers[ofOutage]?.fileOf?.([])) &&
+    interruptionLimits.some(name => name in limits && depthOf(['bounds', name], layers) > ofOutage)
   return Object.fromEntries(
     Object.entries(limits).filter(
       ([name]) => depthOf(['bounds', name], layers) > 0 && !(name === 'outageMs' && isOutageOwn),

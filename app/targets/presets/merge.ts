@@ -3,11 +3,13 @@ import { dirname, resolve } from 'node:path'
 import { filesAt } from '../../../containers/generic/paths.ts'
 import { documentContentOf, type Content, type Format } from '../../input/content.ts'
 import { isKeys, layered, locatedIn, type Keys } from '../../input/layers.ts'
+import { valueAt } from '../../input/mistakes.ts'
 import type { Chain, Layer } from './chain.ts'
 import { dropDependentKeys, mistakesInDependentKeys } from './dependent-keys.ts'
 import { grantsIn } from './permissions.ts'
 import { dropUnusedVariables, missingVariables } from './required.ts'
 import { withSharedVariables } from './shared-variables.ts'
+import { isShipped } from './shipped.ts'
 import { dropOutdatedWriteEach, dropUnusable, noteOptionalLogs, noteRemovedUpstream, type Merged } from './unusable.ts'
 
 /** The maps whose keys the user names, and whose values may refer to secrets. */
@@ -21,6 +23,7 @@ export function mergedContentOf([file, ...presets]: Chain, format: Format): Merg
     { ...own, doubts: own.doubts.map(doubt => locatedIn(own, doubt)) },
     ...presets.map((preset, index) => presetContentOf(preset, { ...format, nullRemoves: index < presets.length - 1 })),
   ]
+  keepOneShippedOutage(layers)
   const mistakes = mistakesInDependentKeys(layers, format)
   const merged = layers.reduceRight((base, over) => layered(base, over, isSource))
   if (isKeys(merged.value)) {
@@ -54,6 +57,17 @@ function presetContentOf({ path, source }: Layer, format: Format): Content {
     value: withPathsFrom(dirname(path), content.value),
     doubts: [...content.doubts, ...grantsIn(content.value, format)].map(doubt => locatedIn(content, doubt)),
   }
+}
+
+/** A stack fails over as slowly as its slowest part, in any order of `extends`. A user's preset knows the whole stack. */
+function keepOneShippedOutage(layers: Content[]): void {
+  const outageOf = ({ value }: Content): number => Number(valueAt(value, ['bounds', 'outageMs']))
+  const { shipped = [], own = [] } = Object.groupBy(
+    layers.slice(1).filter(layer => outageOf(layer) >= 0),
+    layer => (isShipped(layer.fileOf?.([])) ? 'shipped' : 'own'),
+  )
+  const overruled = shipped.toSorted((a, b) => outageOf(b) - outageOf(a)).slice(own.length > 0 ? 0 : 1)
+  for (const { value } of overruled) delete Object(valueAt(value, ['bounds'])).outageMs
 }
 
 /** What a preset expects of its command or URL says nothing about another one. */

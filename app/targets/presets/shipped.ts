@@ -21,6 +21,10 @@ export function shippedPaths(): Map<string, string> {
   return new Map(paths.map(path => [basename(path, '.yaml'), join(projectRoot, path)]))
 }
 
+export function isShipped(path: string | undefined): boolean {
+  return path !== undefined && [...shippedPaths().values()].includes(path)
+}
+
 export function shippedPresets(): ShippedPreset[] {
   const paths = shippedPaths()
   return [...paths].map(([name, path]) => {

@@ -2,6 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { message } from '../../message.ts'
+import { withBoots } from '../analysis/boots.ts'
 import { evidenceOf, memoized } from '../analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../analysis/faults.ts'
 import type { TimeWindow } from '../analysis/windows.ts'
@@ -14,7 +15,7 @@ export const plannedOutagesOf = memoized((view): ExclusionWindow[] => {
   const planned = new Set(evidenceOf(view).faults.flatMap(event => (event.plannedOutage === true ? event.id : [])))
   return faultsOf(view)
     .filter(({ id }) => planned.has(id))
-    .map(fault => ({ from: fault.began, to: dueAt(fault, view) }))
+    .map(fault => withBoots(view, { from: fault.began, to: dueAt(fault, view) }))
     .concat(view.exempt?.windows ?? [])
     .map(window => ({ ...window, tolerance: plannedOutage, until }))
 })

@@ -16,6 +16,7 @@ import {
 } from '../../../app/cli/target/preset.ts'
 import { showCommand } from '../../../app/cli/target/show.ts'
 import { askWorkload } from '../../../app/cli/target/workload.ts'
+import { shippedPaths } from '../../../app/targets/presets/shipped.ts'
 import { readTargetFile, readTargetName, readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
 import { limitsFor } from '../../../harness/scenario/scenario.ts'
 import { withStatedLimits } from '../../../harness/scenario/stated-limits.ts'
@@ -246,6 +247,24 @@ test('`target new` neither asks for nor repeats what the preset has', async () =
 
 const shipped = (text, nodes = machines) =>
   readTargetText(Buffer.from(`name: lab\nnodes: ${nodes}\nendpoints: { web: 'http://NODE/' }\n${text}`), file)
+
+const withOutage = (presets: string) =>
+  limitsFor({ bounds: limits }, shipped(`extends: ${presets}\nonNodes: { env: { VIP: 192.0.2.9, RESOURCE: db } }`))
+
+test.each([...shippedPaths().keys()])('the preset %s limits the outage', name => {
+  expect(withOutage(name).boundSources.outageMs).toBe('the preset')
+})
+
+test.each([
+  ['[keepalived, patroni]', 90_000],
+  ['[patroni, keepalived]', 90_000],
+  ['[patroni, pacemaker]', 120_000],
+  ['[./ours.yaml, keepalived]', 5000],
+])('with the presets %s, an outage may last %i ms', (presets, ms) => {
+  writeFileSync(join(folder, 'ours.yaml'), 'system: generic\nlimits: { outage: 5s }')
+  const { bounds, boundSources } = withOutage(presets)
+  expect([bounds.outageMs, boundSources.outageMs]).toEqual([ms, 'the preset'])
+})
 
 test('a required variable must be set, unless no command uses it', async () => {
   expect(() => shipped('extends: keepalived')).toThrow(

@@ -46,6 +46,8 @@ export interface Served {
   host?: Span & { lateMs?: number; waitMs?: number }
   /** of the target file */
   limits?: Record<string, number>
+  /** of the preset */
+  presetLimits?: Record<string, number>
   /** when the watch ends; probes go on for 10 s more */
   until?: number
   more?: HistoryEvent[]
@@ -68,7 +70,7 @@ export function viewOf(served: Served): ScenarioView {
   const { scenario: id = 'any/loss-of-the-holder', faults = primaryLost, until = 100, limits = {} } = served
   const scenario = scenarioCalled(id)
   const { recoveryWatchMs: _, ...limitValues } = scenario.bounds
-  const { seed = 0, backends } = served
+  const { seed = 0, backends, presetLimits = {} } = served
   const owners = served.eachNode ? nodes : [undefined]
   const events: HistoryEvent[] = [
     {
@@ -98,7 +100,10 @@ export function viewOf(served: Served): ScenarioView {
       scenario: id,
       phase: 'begin',
       promises: scenario.promises,
-      ...limitsFor({ bounds: { hostCrowdedMs: hostCrowded, ...limitValues } }, { twin: false, bounds: limits }),
+      ...limitsFor(
+        { bounds: { hostCrowdedMs: hostCrowded, ...limitValues } },
+        { twin: false, bounds: { ...presetLimits, ...limits }, presetLimits },
+      ),
     },
     ...faults.flatMap(({ effect, node, from, to, peers, plannedOutage }, index): HistoryEvent[] => {
       const head = { type: 'fault' as const, id: `fault-${index}`, fault: effect, node }

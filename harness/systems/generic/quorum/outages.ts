@@ -13,6 +13,7 @@ import { withTooFew, withTooManyLost } from '../../../checks/analysis/majority.t
 import { starvesService } from '../../../target/service-nodes.ts'
 import { records } from '../writes.ts'
 import { usualNoticeMs } from '../limits.ts'
+import { withBoots } from '../../../checks/analysis/boots.ts'
 import { hasMajorityWithout } from '../../../checks/analysis/votes.ts'
 
 /** The periods in which too few nodes were left to serve. */
@@ -32,7 +33,7 @@ export function withoutQuorum(view: ScenarioView): TimeWindow[] {
     fault => fault.effect === 'stopped' || (needsMajority ? isLoss(fault.effect) : isTakenDown(fault)),
     (_, lost, t) => areTooMany(lost, t),
   ).map(({ from, to }) => ({ from, to }))
-  return mergeWindows([...(needsMajority ? afterLosses(view) : []), ...withStops])
+  return mergeWindows([...(needsMajority ? afterLosses(view) : []), ...withStops].map(one => withBoots(view, one)))
 }
 
 /**
