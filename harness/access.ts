@@ -4,6 +4,9 @@ import type { ProcessIdentity } from './host/process-identity.ts'
 import type { SshAccess, Target } from './target/target.ts'
 import type { SourceOptions, SourceResult } from './source-result.ts'
 import type { Source } from './target/keys/source.ts'
+import { AccessError } from './access-error.ts'
+
+export { AccessError }
 
 export interface CommandResult {
   /** null if a signal ended the command, or if the console shows no exit codes */
@@ -242,33 +245,6 @@ export interface Access<T extends Target = Target> {
 /** Whether Haywire's own browser or connection broke, which says nothing about the product. */
 export function isOwnTrouble(error: unknown): boolean {
   return error instanceof AccessError && ['broken', 'host-changed'].includes(error.kind)
-}
-
-/**
- * A machine could not be reached or used. `kind` says why:
- *
- * - `unreachable`, `refused-login`, `changed-host-key`: a precondition failed
- * - `timeout`, `broken`: the connection hung or broke during the run
- * - `host-changed`: a request was dropped because a network interface of the test host appeared or disappeared
- * - `missing`: the target has no such access
- * - `question`: a console asked a question that only its owner can answer
- */
-export class AccessError extends Error {
-  override name = 'AccessError'
-  readonly kind:
-    | 'unreachable'
-    | 'refused-login'
-    | 'changed-host-key'
-    | 'timeout'
-    | 'broken'
-    | 'host-changed'
-    | 'missing'
-    | 'question'
-
-  constructor(kind: AccessError['kind'], message: string, options?: ErrorOptions) {
-    super(message, options)
-    this.kind = kind
-  }
 }
 
 /** Quotes any text as one word for `sh`. */

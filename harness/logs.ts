@@ -1,5 +1,6 @@
 // Describes a product's logs: where they are, which lines are fatal, and which errors are expected. A system supplies
 // these lists, and the history stores them for the check.
+import { UserPattern } from './text/user-pattern.ts'
 
 /** Matches log lines. Both fields are regular expressions; `program`, if given, must match the entire name. */
 export interface LogPattern {
@@ -104,7 +105,7 @@ export function matches({ program, pattern }: LogPattern, line: { program: strin
 }
 
 function expressionOf(pattern: string): RegExp {
-  const expression = compiled.get(pattern) ?? new RegExp(pattern)
+  const expression = compiled.get(pattern) ?? new UserPattern(pattern)
   compiled.set(pattern, expression)
   return expression
 }

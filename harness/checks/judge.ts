@@ -9,6 +9,7 @@ import { namesInSteps, stepsVerdict } from './analysis/steps.ts'
 import { roundsOf } from './analysis/rounds.ts'
 import { viewOutside } from './analysis/exemptions.ts'
 import { exemptionsOf, type Exemption } from '../scenario/exemption.ts'
+import { unlessSlow } from '../text/user-pattern.ts'
 
 /** If `alsoIf` is true, it also judges a scenario that does not list it, and a target without its `needs`. */
 export interface ReactiveCheck extends Check {
@@ -108,7 +109,7 @@ function isInapplicable({ begin }: ScenarioView, name: string): boolean {
 }
 
 function judgeInTime(view: ScenarioView, check: Check): Verdict {
-  const { missedLimits, gaps: _, ...verdict } = check.judge(view)
+  const { missedLimits, gaps: _, ...verdict } = unlessSlow(() => check.judge(view), unknown)
   const busy = verdict.verdict === 'fail' && missedLimits ? explainedByHost(view, missedLimits) : undefined
   if (!busy) return verdict
   const tolerances = [...(verdict.tolerances ?? []), overloadedHost.name]

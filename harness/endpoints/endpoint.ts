@@ -4,6 +4,7 @@ import { ownerOf } from '../host/neighbours.ts'
 import type { OpenSshHost, PodTarget } from '../target/target.ts'
 import { affirms } from '../text/words.ts'
 import type { ExactRead } from '../values/exact-read.ts'
+import { unlessSlow, UserPattern } from '../text/user-pattern.ts'
 
 /**
  * An address that clients connect to: a VIP, a virtual machine's GUI or API, or a port on a node. It is probed over
@@ -156,11 +157,16 @@ export function answerIn(
   { status, body, host }: { status: number; body: string; host: string },
   hasExpected = (): boolean => expect === '' || affirms(body, expect),
 ): HttpAnswer {
-  const said =
-    server && ('pattern' in server ? new RegExp(server.pattern).exec(body)?.[1] : ownerOf(host, server.cards))
+  const matchOf = (pattern: string): RegExpExecArray | null | undefined =>
+    unlessSlow(
+      () => new UserPattern(pattern).exec(body),
+      () => undefined,
+    )
+  const match = server && 'pattern' in server ? matchOf(server.pattern) : undefined
+  const said = server && 'cards' in server ? ownerOf(host, server.cards) : match?.[1]
   const answer: HttpAnswer = { status, server: said ?? null, ...(serves.includes(status) ? { serves: true } : {}) }
   if (!isServed(answer)) return answer
   if (!hasExpected()) return { ...answer, wrong: `${status} without the expected text` }
-  const unmatched = server && 'pattern' in server && server.required && !new RegExp(server.pattern).test(body)
+  const unmatched = server && 'pattern' in server && server.required && !match
   return unmatched ? { ...answer, wrong: `${status} with text that instancePattern does not match` } : answer
 }

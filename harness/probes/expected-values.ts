@@ -4,12 +4,16 @@ import { compare } from '../values/compare.ts'
 import type { ExactRead } from '../values/exact-read.ts'
 import { secretsIn } from '../values/secrets.ts'
 import { select } from '../values/select.ts'
-import type { Readable } from '../values/selection.ts'
+import { doubted, type Readable } from '../values/selection.ts'
+import { unlessSlow } from '../text/user-pattern.ts'
 
 /** Completes the sentence `the endpoint answers …`. Undefined if the values are right, or none are expected. */
 export function wrongValueIn(output: Readable, read: ExactRead | undefined): string | undefined {
   if (!read) return undefined
-  const selection = select(read, output)
+  const selection = unlessSlow(
+    () => select(read, output),
+    why => doubted(`cannot be read, because ${why}`),
+  )
   if (compare(selection, read).answer) return undefined
   return `with a reply that ${withoutSecrets(compare(selection, read, { isSecret: secretsIn(output) }).said)}`
 }

@@ -1,5 +1,6 @@
 // Turns the output of `nft list ruleset` into lines that can be compared, without the parts that change by themselves.
 import { createHash } from 'node:crypto'
+import { UserPattern } from '../text/user-pattern.ts'
 
 interface Rule {
   table: string
@@ -13,7 +14,7 @@ interface Rule {
  * the order in a chain. `ignored` is a regular expression for the lines to leave out.
  */
 export function readFirewall(ruleset: string, ignored?: string): { nft: string; firewall: string[] } {
-  const pattern = ignored === undefined ? undefined : new RegExp(ignored)
+  const pattern = ignored === undefined ? undefined : new UserPattern(ignored)
   const kept = rulesIn(ruleset).filter(rule => !followsContainers(rule) && !pattern?.test(lineOf(rule)))
   const rules = [...Map.groupBy(kept, ({ place }) => place)]
     .sort(([one], [other]) => (one < other ? -1 : 1))

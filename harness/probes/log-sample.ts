@@ -13,6 +13,7 @@ import {
 import { displayed } from '../text/displayed-text.ts'
 import type { ClockOffset } from './clock-offset.ts'
 import { rounded } from './samples.ts'
+import { unlessSlow } from '../text/user-pattern.ts'
 
 /** The most distinct lines per node in the history. The rest are counted, and kept only in the evidence file. */
 const maxErrorLines = 1000
@@ -181,8 +182,15 @@ function suppressedBy({ program, text }: LogLine): number {
   return program === 'systemd-journald' ? Number(/^Suppressed (\d+) messages? from /.exec(text)?.[1] ?? 0) : 0
 }
 
+/** A line on which a pattern takes too long is left to the check. */
 export function isErrorLine(line: LogLine, lists: LogLists): boolean {
-  return line.priority <= errorPriority || fatalPatternIn(lists, line) !== undefined
+  return (
+    line.priority <= errorPriority ||
+    unlessSlow(
+      () => fatalPatternIn(lists, line) !== undefined,
+      () => true,
+    )
+  )
 }
 
 function distinctLines(lines: DatedLine[]): ToldLine[] {

@@ -16,6 +16,7 @@ import { nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
 import { isExact } from '../values/exact-read.ts'
 import { sayExpected } from '../values/expectation.ts'
 import { withValuesOf } from '../values/select.ts'
+import { UserPattern } from '../text/user-pattern.ts'
 
 export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductError' | 'exact'>
 
@@ -176,7 +177,7 @@ function judgesValue(words: string, { extract }: Source, { isValue, isAction }: 
 export function valuesIn(source: Source, output: Output, { place }: Pick<Judging, 'place'>): string[] {
   const text = selected(output.text, source, { place })
   if (source.extract === undefined) return [text.trim()]
-  const matches = [...text.matchAll(new RegExp(source.extract, 'gm'))]
+  const matches = [...text.matchAll(new UserPattern(source.extract, 'gm'))]
   return matches.flatMap(([whole, group]) => (whole === '' || group === undefined ? [] : group.trim()))
 }
 

@@ -1,9 +1,10 @@
 // Recognizes an `extract` that takes only a part of a number, as `(\d+)` does of `1,250` or `1h 20m`.
 import { meetsRule } from '../text/number-rules.ts'
+import { UserPattern } from '../text/user-pattern.ts'
 
 /** The first such number whose rest matters. Without `rules` its decimals do not, since it may be a version. */
 export function cutNumberIn(text: string, extract: string, rules: string[]): string | undefined {
-  for (const { 1: value = '', indices = [] } of text.matchAll(new RegExp(extract, 'dgm'))) {
+  for (const { 1: value = '', indices = [] } of text.matchAll(new UserPattern(extract, 'dgm'))) {
     const [[from, to] = [0, 0], [start, end] = [0, 0]] = indices
     if (!/^-?\d[\d.,]*$/.test(value)) continue
     // A separator that the pattern names is meant as one.

@@ -22,6 +22,7 @@ import { alternatives, spacedPattern } from '../text/words.ts'
 import { isExact } from '../values/exact-read.ts'
 import { secretsIn } from '../values/secrets.ts'
 import { exactAnswer } from './exact.ts'
+import { unlessSlow, UserPattern } from '../text/user-pattern.ts'
 
 /** Judges the output as it is, and masks only what is shown. */
 export function judge(
@@ -36,14 +37,22 @@ export function judge(
   const shown = asEvidence(redacted(displayed(`${masked}\n${errors}`)))
   const judging = { ...purpose, place, shown, nodes: target.nodes }
   const read = { ...output, masked: redacted(masked) }
-  const { problem, ...said } = (purpose.isRole ? roleIn : answerIn)(source, read, judging)
   const isSecret = secretsIn(output)
-  const value = safe(
-    said.exact?.values.map(one => (isSecret(one) ? '…' : one.text)).join('\n') ??
-      valueIn(source, selected(source.extract === undefined ? masked : text, source, judging)) ??
-      '',
-  )
-  return { ...said, ...(problem !== undefined && { problem: safe(problem) }), shown, value, output }
+  const {
+    problem,
+    value = '',
+    ...said
+  } = unlessSlow<Judgement & { value?: string | undefined }>(() => {
+    const judged = (purpose.isRole ? roleIn : answerIn)(source, read, judging)
+    const values = judged.exact?.values.map(one => (isSecret(one) ? '…' : one.text)).join('\n')
+    const searched = source.extract === undefined ? masked : text
+    return { ...judged, value: values ?? valueIn(source, selected(searched, source, judging)) }
+  }, unjudged)
+  return { ...said, ...(problem !== undefined && { problem: safe(problem) }), shown, value: safe(value), output }
+}
+
+export function unjudged(why: string): Judgement {
+  return { answer: null, problem: `gave an answer that cannot be judged, because ${why}` }
 }
 
 /** Every way to read the output must give the same answer. */
@@ -91,7 +100,7 @@ export function healthIn(source: Source, output: Output, judging: Judging): Judg
 
 /** What the first group of `extract` finds, or else the whole text. */
 export function valueIn({ extract }: Source, text: string): string | undefined {
-  return (extract === undefined ? displayed(text) : new RegExp(extract, 'm').exec(displayed(text))?.[1])?.trim()
+  return (extract === undefined ? displayed(text) : new UserPattern(extract, 'm').exec(displayed(text))?.[1])?.trim()
 }
 
 /** A console's error message is a failure, unless it is what the source expects. */

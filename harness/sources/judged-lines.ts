@@ -11,6 +11,7 @@ import { filledIn, lineFilter, type Place } from './placeholders.ts'
 import { nearestLine, quoted } from './text.ts'
 import { hasWords, spacedPattern } from '../text/words.ts'
 import type { SourceResult } from '../source-result.ts'
+import { UserPattern } from '../text/user-pattern.ts'
 
 /** How many lines a sentence quotes, and how many are rescued from the middle of a long output. */
 const most = { quoted: 4, rescued: 50 }
@@ -85,7 +86,7 @@ function decisiveLines(
   if (only !== undefined) return lines
   const text = lines.join('\n')
   const matching = (pattern: string): string[] =>
-    [...text.matchAll(new RegExp(pattern, 'gm'))].slice(0, most.rescued).flatMap(({ 0: match, index }) => {
+    [...text.matchAll(new UserPattern(pattern, 'gm'))].slice(0, most.rescued).flatMap(({ 0: match, index }) => {
       const first = text.slice(0, index).split('\n').length - 1
       return lines.slice(first, first + match.trimEnd().split('\n').length)
     })

@@ -7,6 +7,7 @@ import { patternOfLabel, withoutEmptyFields } from './labels.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { quoted } from './text.ts'
 import { spacedPattern } from '../text/words.ts'
+import { UserPattern } from '../text/user-pattern.ts'
 
 export const absentIsText = 'is plain text, not a pattern; write alternatives as a list, such as [OFFLINE, Stopped]'
 
@@ -97,7 +98,7 @@ function isMeantAsSeveral(text: string, words: string): boolean {
 function matches(text: string, words: string): boolean {
   const pattern = words.replaceAll(' | ', '|')
   try {
-    return looksLikePattern(pattern) && Boolean(new RegExp(pattern, 'm').exec(text)?.[0])
+    return looksLikePattern(pattern) && Boolean(new UserPattern(pattern, 'm').exec(text)?.[0])
   } catch {
     return false
   }

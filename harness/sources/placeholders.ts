@@ -5,6 +5,7 @@ import { withVariables, type Written } from '../text/variables.ts'
 import { eachNode, namesItsNode } from '../endpoints/addresses.ts'
 import { escapedAddress } from '../text/address-pattern.ts'
 import { bracketed } from '../text/ip-address.ts'
+import { UserPattern } from '../text/user-pattern.ts'
 
 /** Where and when a source is read. */
 export interface Place {
@@ -33,7 +34,7 @@ export function lineFilter(
   { only = '', ignore = [] }: Pick<NamedCheck, 'only' | 'ignore'>,
   place: Place,
 ): (line: string) => boolean {
-  const expression = (pattern: string): RegExp => new RegExp(filledIn(pattern, place, escapedAddress))
+  const expression = (pattern: string): RegExp => new UserPattern(filledIn(pattern, place, escapedAddress))
   const [kept, ignored] = [expression(only), ignore.map(expression)]
   return line => kept.test(line) && !ignored.some(pattern => pattern.test(line))
 }

@@ -1,4 +1,5 @@
 // Finds the other names in a list of which the pattern of `primary` takes only one.
+import { UserPattern } from '../text/user-pattern.ts'
 
 /** No list of nodes is longer. */
 const mostCharacters = 1000
@@ -34,7 +35,7 @@ export function needsSeveral(pattern: string, text: string, start: number, items
   if (!list || list.index > start - from + 1) return false
   const [before, after] = [near.slice(0, list.index), near.slice(list.index + list[0].length)]
   const capturesIn = (entries: string): boolean =>
-    `${before}${entries}${after}`.matchAll(new RegExp(pattern, 'dgm')).some(({ indices }) => {
+    `${before}${entries}${after}`.matchAll(new UserPattern(pattern, 'dgm')).some(({ indices }) => {
       const [first = 0, end = 0] = indices?.[1] ?? []
       return first < before.length + entries.length && end > before.length
     })

@@ -3,6 +3,7 @@ import { namesOf, type TargetNode } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { hasWords, inOneLine } from '../text/words.ts'
 import { listAround, needsSeveral } from './primary-names.ts'
+import { UserPattern } from '../text/user-pattern.ts'
 
 type NamedNode = Pick<TargetNode, 'name' | 'addresses' | 'pod'>
 
@@ -33,7 +34,7 @@ export function primaryIn(text: string, pattern: string, nodes: readonly TargetN
     if (!known.has(item)) known.set(item, nodeIn(item, nodes))
     return known.get(item)
   }
-  const named = [...shown.matchAll(new RegExp(pattern, 'dgm'))].flatMap(({ 1: group, indices }) => {
+  const named = [...shown.matchAll(new UserPattern(pattern, 'dgm'))].flatMap(({ 1: group, indices }) => {
     if (!group) return []
     const start = indices?.[1]?.[0] ?? 0
     const items = listAround(shown, start)

@@ -3,6 +3,7 @@ import type { JSONPathNode, JSONValue, jsonpath } from 'json-p3'
 import { library } from './libraries.ts'
 import { watchRepeatedKeys } from './repeated-keys.ts'
 import { absent, doubted, isNameKey, sayNames, sayText, type Selection, type Value } from './selection.ts'
+import { inTime } from '../text/user-pattern.ts'
 
 type Segment = jsonpath.JSONPathSegment
 type Expression = jsonpath.expressions.FilterExpression
@@ -31,15 +32,15 @@ export function selectJson(path: string, text: string, shown: string): Selection
   const root = parseJson(text)
   if (root === undefined) return doubted(`showed ${sayText(shown)}, which is not JSON`)
   const repeated = watchRepeatedKeys(text, root)
-  const selection = follow(path, root)
+  const { segments } = library('json-p3').compile(path)
+  const selection = inTime(path, () => follow(path, segments, root))
   return repeated.size > 0
     ? doubted(`showed an object with a repeated key (${sayNames(repeated)}), so its value is unclear`)
     : selection
 }
 
-function follow(path: string, root: JSONValue): Selection {
-  const { compile, JSONPathNode: Node } = library('json-p3')
-  const { segments } = compile(path)
+function follow(path: string, segments: Segment[], root: JSONValue): Selection {
+  const { JSONPathNode: Node } = library('json-p3')
   let nodes = [new Node(root, [], root)]
   let gap: string | undefined
   for (const segment of segments) {

@@ -1,6 +1,7 @@
 // Selects samples from Prometheus's text format, by a series selector as PromQL writes it.
 import { isPattern } from '../text/pattern-dialects.ts'
 import { doubted, sayNames, sayOthers, sayText, type Selection, type Value } from './selection.ts'
+import { UserPattern } from '../text/user-pattern.ts'
 
 export interface Sample {
   name: string
@@ -79,6 +80,6 @@ function matchersIn(written: string): Matcher[] {
 }
 
 function matches({ operator, value }: Matcher, found: string): boolean {
-  const isSame = operator.endsWith('~') ? new RegExp(`^(?:${value})$`).test(found) : found === value
+  const isSame = operator.endsWith('~') ? new UserPattern(`^(?:${value})$`).test(found) : found === value
   return isSame !== operator.startsWith('!')
 }

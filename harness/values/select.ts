@@ -10,6 +10,7 @@ import { selectMetric } from './metrics.ts'
 import { doubted, sayText, type Readable, type Selection, type Value } from './selection.ts'
 import { tablesByNumber, textLayout } from './text/layout.ts'
 import { selectXpath } from './xpath.ts'
+import { SlowPattern, UserPattern } from '../text/user-pattern.ts'
 
 /** Without a selector, the values are the matches of `extract`, or else the lines. */
 export function select(read: ExactRead, output: Readable): Selection {
@@ -21,6 +22,7 @@ export function select(read: ExactRead, output: Readable): Selection {
     const { extract } = read
     return extract === undefined ? selection : { ...selection, values: selection.values.flatMap(partsBy(extract)) }
   } catch (error) {
+    if (error instanceof SlowPattern) throw error
     // The output is nested too deeply, or a function of the selector cannot take it.
     return doubted(`showed something that the selector cannot read: ${sayText(textOf(error))}`)
   }
@@ -92,7 +94,7 @@ function matchesIn(text: string, extract: string, shown: string): Selection {
 
 /** A selected value that the pattern does not match is never skipped. */
 function partsBy(extract: string): (value: Value) => Value[] {
-  const pattern = new RegExp(extract, 'gm')
+  const pattern = new UserPattern(extract, 'gm')
   return ({ place, label, text, lines, doubt }) => {
     const parts = [...text.matchAll(pattern)].flatMap(([whole, group]) =>
       whole === '' || group === undefined

@@ -13,6 +13,7 @@ import {
   type Value,
 } from './selection.ts'
 import { parseHtml, parseXml } from './xml-document.ts'
+import { inTime } from '../text/user-pattern.ts'
 
 type Item = Node | string | number | boolean
 type Evaluate = (path: string) => Item[]
@@ -61,9 +62,11 @@ function inSteps(path: string, document: Document, prefixes: Map<unknown, string
 
 function evaluated(path: string, document: Document, prefixes: Map<unknown, string | undefined>): Item[] {
   const { evaluateXPath } = library('fontoxpath')
-  return evaluateXPath(path, document, null, null, evaluateXPath.ALL_RESULTS_TYPE, {
-    namespaceResolver: prefix => (prefix ? (prefixes.get(prefix) ?? `unknown:${prefix}`) : null),
-  }) as Item[]
+  const namespaceResolver = (prefix: string): string | null =>
+    prefix ? (prefixes.get(prefix) ?? `unknown:${prefix}`) : null
+  return inTime(path, () =>
+    evaluateXPath(path, document, null, null, evaluateXPath.ALL_RESULTS_TYPE, { namespaceResolver }),
+  ) as Item[]
 }
 
 function onNothing(path: string): Item[] {

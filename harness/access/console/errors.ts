@@ -1,5 +1,6 @@
 // Recognizes the error messages of a command line that has no exit codes, or none that tell an error from a "no".
 import { complaint, consoleDenial, failureWords, rejection } from '../../text/word-lists.ts'
+import { UserPattern } from '../../text/user-pattern.ts'
 
 /** Earlier releases ignored that key on a generic node, so a file may have it by mistake. */
 export const ifUnixShell = 'If the node has only a Unix shell, remove its `console`'
@@ -9,7 +10,7 @@ const firstLines = 4
 
 /** The line that says that the command did not run. `own` is the pattern of the target file. */
 export function rejectionIn(output: string, own?: string): string | undefined {
-  const declared = own === undefined ? undefined : new RegExp(own)
+  const declared = own === undefined ? undefined : new UserPattern(own)
   return linesOf(output).find(
     (line, index) => declared?.test(line) || (index < firstLines && (rejection.test(line) || consoleDenial.test(line))),
   )

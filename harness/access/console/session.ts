@@ -11,6 +11,7 @@ import { outputIn, type Printed } from './output.ts'
 import { hasName, isChangedPrompt, looksLikePrompt } from './prompts.ts'
 import type { Shown } from './screen.ts'
 import { standing, type Terminal } from './terminal.ts'
+import { unlessSlow, UserPattern } from '../../text/user-pattern.ts'
 
 export interface ConsoleSettings extends NodeConsole {
   /** for a built-in product without a prompt: matches the last line of each answer */
@@ -184,7 +185,11 @@ export class ConsoleSession {
 
   #isDeclared(line: string): boolean {
     const { promptPattern } = this.#settings
-    return promptPattern !== undefined && line !== '' && new RegExp(`^(?:${promptPattern.trim()})$`).test(line)
+    if (promptPattern === undefined || line === '') return false
+    return unlessSlow(
+      () => new UserPattern(`^(?:${promptPattern.trim()})$`).test(line),
+      () => false,
+    )
   }
 
   #answerIn(shown: Shown, { isTranscript }: Typing): Ending | undefined {

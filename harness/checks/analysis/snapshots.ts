@@ -6,6 +6,7 @@ import { offMs, skewMs, type ClockOffset } from './clocks.ts'
 import { evidenceOf, isRecord, memoized } from './evidence.ts'
 import { finding, tooLate, type Finding } from './findings.ts'
 import { listed } from './format.ts'
+import { UserPattern } from '../../text/user-pattern.ts'
 
 /** The output of one reading: a page, a console command or an API response. */
 export interface StateSnapshot {
@@ -196,10 +197,10 @@ function tolerated(
   fact: string,
   allowed: MayDiffer[],
 ): { free: boolean; alike: boolean; passing: (value: string) => string } {
-  if (!new RegExp(compared).test(fact)) return { free: true, alike: false, passing: value => value }
-  const own = allowed.filter(difference => new RegExp(difference.fact).test(`${reading}: ${fact}`))
+  if (!new UserPattern(compared).test(fact)) return { free: true, alike: false, passing: value => value }
+  const own = allowed.filter(difference => new UserPattern(difference.fact).test(`${reading}: ${fact}`))
   const whole = own.filter(({ part }) => part === undefined)
-  const parts = own.flatMap(({ part }) => (part === undefined ? [] : [new RegExp(part, 'gm')]))
+  const parts = own.flatMap(({ part }) => (part === undefined ? [] : [new UserPattern(part, 'gm')]))
   return {
     free: whole.length > 0,
     alike: whole.every(({ alike }) => alike === true),

@@ -13,6 +13,7 @@ import { listsOf, parseLogs, type Logs } from '../analysis/logs.ts'
 import { atTime, fromTo } from '../analysis/format.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { unlessSlow, UserPattern } from '../../text/user-pattern.ts'
 
 /** A log that begins this soon after the scenario, or after its node booted, has missed nothing. */
 const soonMs = 5000
@@ -49,9 +50,12 @@ export const noLogErrors: Check = {
     const lists = listsOf(view)
     const isAnyNotFound = lastLogsOf(view).some(({ last }) => last?.value?.logs.some(log => log.notFound))
     if (!lists || !isAnyNotFound) return undefined
-    const { broken, missing, notFound } = findingsOf(view, lists)
-    if (broken.length + missing.length > 0) return undefined
-    const names = notFound.map(({ why }) => why).join('; ')
+    const findings = unlessSlow(
+      () => findingsOf(view, lists),
+      () => undefined,
+    )
+    if (!findings || findings.broken.length + findings.missing.length > 0) return undefined
+    const names = findings.notFound.map(({ why }) => why).join('; ')
     return `${names}. Name the right log in \`onNodes.logs\`; the other logs have no fatal line`
   },
   measure(view) {
@@ -184,6 +188,6 @@ const quotedCharacters = 300
 function inOneLine(text: string, pattern = ''): string {
   const lines = text.split('\n').map(line => line.trim())
   if (lines.length > 1) return [lines[0], lines.at(-1)].map(line => inOneLine(line ?? '', pattern)).join(' … ')
-  const start = text.length > quotedCharacters ? Math.max(0, text.search(pattern) - 60) : 0
+  const start = text.length > quotedCharacters ? Math.max(0, text.search(new UserPattern(pattern)) - 60) : 0
   return `${start > 0 ? '…' : ''}${cutAtWord(text.slice(start), quotedCharacters)}`
 }

@@ -10,6 +10,7 @@ import json
 import os
 import re
 import selectors
+import signal
 import socket
 import ssl
 import struct
@@ -25,6 +26,7 @@ TEXT_MAX = 1024 * 1024
 # As in tcp.ts: how long a connection has to stay open, usually and at first or after a failure.
 STAYS_OPEN_NS, STAYS_OPEN_IN_DOUBT_NS = 75_000_000, 500_000_000
 FLUSH_NS = 50_000_000
+PATTERN_CPU_S = 0.05
 
 WORDS = {
     errno.ECONNREFUSED: 'refused', errno.ECONNRESET: 'reset', errno.EPIPE: 'reset', errno.EHOSTUNREACH: 'unreachable',
@@ -54,7 +56,7 @@ class Look:
             told = self.http.get('server') or {}
             if not shows(body, self.http.get('expect', '')):
                 said['wrong'] = f'{status} without the expected text'
-            elif told.get('required') and not re.search(told['pattern'], body):
+            elif told.get('required') and not search(told['pattern'], body):
                 said['wrong'] = f'{status} with text that instancePattern does not match'
         return said
 
@@ -85,7 +87,7 @@ class Look:
         told = self.http.get('server') or {}
         if 'cards' in told:
             return owner(self.host, told['cards'])
-        found = 'pattern' in told and re.search(told['pattern'], body)
+        found = 'pattern' in told and search(told['pattern'], body)
         return found.group(1) if found and found.groups() else None
 
     def wanted_bytes(self):
@@ -93,6 +95,18 @@ class Look:
         if 'expect' in self.http:
             return TEXT_MAX
         return BODY_MAX if 'pattern' in (self.http.get('server') or {}) else 0
+
+
+def search(pattern: str, body: str):
+    """Raises TimeoutError if the user's pattern backtracks, which would hold up all other attempts."""
+    def give_up(*_):
+        raise TimeoutError()
+    signal.signal(signal.SIGVTALRM, give_up)
+    signal.setitimer(signal.ITIMER_VIRTUAL, PATTERN_CPU_S)
+    try:
+        return re.search(pattern, body)
+    finally:
+        signal.setitimer(signal.ITIMER_VIRTUAL, 0)
 
 
 def shows(body: str, expected: str) -> bool:
@@ -247,6 +261,8 @@ class Attempt:
             if re.search(rb'(?im)^transfer-encoding:.*chunked', head):
                 body = unchunked(body)
             self.end(value=self.look.answer(status, body.decode('utf-8', 'replace')))
+        except TimeoutError:
+            self.end()
         except (IndexError, ValueError):
             self.end(error='not HTTP')
 

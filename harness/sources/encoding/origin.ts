@@ -4,6 +4,7 @@ import type { Slot } from '../../text/variables.ts'
 import type { Source } from '../keys.ts'
 import type { Place } from '../placeholders.ts'
 import { nodeIn } from '../text.ts'
+import { UserPattern } from '../../text/user-pattern.ts'
 
 export interface Origin {
   /** what stood before it in a link, such as `/api/` or `?name=` */
@@ -24,7 +25,7 @@ export function originOf(value: string, output: string, { extract }: Source, nod
   const words = value.trim().split(/\s+/)
   const list: Origin = words.length > 1 && words.every(word => nodeIn(word, nodes)) ? { isNodeList: true } : {}
   if (extract === undefined) return list
-  const found = output.matchAll(new RegExp(extract, 'dgm')).find(([, group]) => group === value)
+  const found = output.matchAll(new UserPattern(extract, 'dgm')).find(([, group]) => group === value)
   const start = found?.indices?.[1]?.[0]
   if (start === undefined) return list
   const before = output.slice(0, start)

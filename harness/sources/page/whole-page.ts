@@ -9,6 +9,7 @@ import type { Output } from '../output.ts'
 import { addFurtherPages, isOperable, PagesUnread, type Browsing } from './further-pages.ts'
 import { viewOf, type View } from './page-text.ts'
 import { scrolledViewOf } from './scrolled-text.ts'
+import { UserPattern } from '../../text/user-pattern.ts'
 
 interface Reading extends Omit<Browsing, 'look'> {
   source: Source
@@ -82,7 +83,7 @@ function isNeeded(table: FoundTable, view: View, reading: Reading): boolean {
 /** Whether `only`, `ignore` or `extract` find their text elsewhere, as a version beside a long list of events. */
 function isLeftOut({ rows }: FoundTable, { output }: View, { source, isKept }: Reading): boolean {
   const { extract = '', absent } = source
-  const value = new RegExp(absent ? '' : extract, 'm')
+  const value = new UserPattern(absent ? '' : extract, 'm')
   const isIn = (lines: string[]): boolean => lines.some(isKept) && value.test(lines.filter(isKept).join('\n'))
   return rows.length > 0 && !isIn(rows.flatMap(({ lines }) => lines)) && isIn(output.text.split('\n'))
 }

@@ -5,6 +5,7 @@ import { sayEnded, type CommandExit } from '../../host/commands.ts'
 import { required } from './records.ts'
 import { runAsClient, type ClientSettings } from './client-command.ts'
 import { displayed } from '../../text/displayed-text.ts'
+import { UserPattern } from '../../text/user-pattern.ts'
 
 const limitMs = 10_000
 
@@ -28,7 +29,7 @@ export function heldLogins(target: ClientSettings): Held[] {
         const ended = await run(useLogin, signal)
         if (ended.cutShort !== undefined) throw new Error(`\`useLogin\`: ${ended.cutShort}`)
         if (ended.code === 0) return { state: 'works', observed: 'exit code 0' }
-        const hasEnded = loginEnded !== undefined && new RegExp(loginEnded, 'm').test(displayed(ended.printed))
+        const hasEnded = loginEnded !== undefined && new UserPattern(loginEnded, 'm').test(displayed(ended.printed))
         return { state: hasEnded ? 'ended' : 'broken', observed: said(ended) }
       },
       async close() {

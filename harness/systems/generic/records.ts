@@ -29,6 +29,7 @@ import { runAsClient, runAsClientOf, type ClientSettings } from './client-comman
 import { cutAtWord } from '../../text/gist.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { oneLine } from './on-nodes.ts'
+import { unlessSlow, UserPattern } from '../../text/user-pattern.ts'
 
 /** The sources of record lists, by their names in a history. */
 export const readBackBy = 'clients'
@@ -241,7 +242,12 @@ export function writeAnswerOf(ended: CommandExit, refused: string | undefined): 
   if (relayFailed) return { phase: 'info', error: sayEnded(ended), relayFailed }
   // A write that was killed here may still reach the cluster.
   const said =
-    ended.cutShort === undefined && refused !== undefined && new RegExp(refused, 'm').exec(displayed(ended.printed))
+    ended.cutShort === undefined &&
+    refused !== undefined &&
+    unlessSlow(
+      () => new UserPattern(refused, 'm').exec(displayed(ended.printed)),
+      () => null,
+    )
   return said ? { phase: 'fail', error: said[0] } : { phase: 'info', error: sayEnded(ended) }
 }
 

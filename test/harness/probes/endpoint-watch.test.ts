@@ -58,3 +58,10 @@ test.each<[Partial<EndpointHttp>, string | undefined]>([
   const http = { ...page, method: 'PUT', headers: { host: 'app.example.com' }, ...expected }
   expect((await firstSample('api-http', port, { http })).value).toEqual({ status: 200, server: null, wrong })
 })
+
+test('a pattern that backtracks does not hold up the next attempt', async () => {
+  const bodies = [`by ${'a'.repeat(60)}!`]
+  const port = await portOf(createServer((_, response) => response.end(bodies.pop() ?? 'by gw')))
+  const http = { ...page, everyMs: 100, server: { pattern: 'by ((a|aa|gw)+)$' } }
+  expect((await firstSample('api-http', port, { http })).value).toEqual({ status: 200, server: 'gw' })
+})

@@ -5,7 +5,7 @@ import { nodeOf } from '../../../own-commands.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { longForm, readSource, type SourceResult } from '../../../source.ts'
 import { type Source, conditionKeys } from '../../../target/keys/source.ts'
-import { answerIn, roleIn, valueIn, healthIn } from '../../../sources/judge.ts'
+import { answerIn, roleIn, valueIn, healthIn, unjudged } from '../../../sources/judge.ts'
 import { displayed } from '../../../text/displayed-text.ts'
 import { quoted } from '../../../sources/text.ts'
 import type { Ran } from '../on-nodes.ts'
@@ -16,6 +16,7 @@ import { withStrictScript } from '../../../sources/read-command.ts'
 import { wantsMarkup } from '../../../sources/read-url.ts'
 import { isExact } from '../../../values/exact-read.ts'
 import { ambiguityIn } from '../../../sources/ambiguity.ts'
+import { unlessSlow, UserPattern } from '../../../text/user-pattern.ts'
 
 /** The reads of one sample of one node. Questions that differ only in what they look for share a read. */
 export type Reads = Map<string, Promise<SourceResult>>
@@ -45,7 +46,7 @@ export async function askSource(access: Access, node: string, source: Source, as
   // Each question decides for itself what an error message means.
   const output = read.complaint === undefined ? read : { ...read, failure: undefined }
   const judging = { place: { node: nodeOf(target, node) }, shown, nodes: target.nodes }
-  const said = judges[about](source, output, judging)
+  const said = unlessSlow(() => judges[about](source, output, judging), unjudged)
   const { answer, problem } =
     about === 'upstream' &&
     said.answer &&
@@ -101,7 +102,7 @@ function mayBeError(
   { target, ...judging }: Judging & { target: GenericTarget },
 ): boolean {
   const text = displayed(output.text)
-  const isFound = exact ? !exact.isAbsent : extract === undefined || new RegExp(extract, 'm').test(text)
+  const isFound = exact ? !exact.isAbsent : extract === undefined || new UserPattern(extract, 'm').test(text)
   if (!output.lacksExitCode || expect || isFound || text.trim() === '') return false
   const role = longForm(target.onNodes.holds ?? {})
   if (isExact(role) && answerIn(role, output, judging).exact?.values.length) return false
