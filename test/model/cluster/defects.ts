@@ -54,13 +54,16 @@ const returning: Subjects = ({ nodes, leader }) =>
   nodes.filter(node => node.wasAway && node.isMember && node !== leader)
 const cutOff: Subjects = ({ nodes, leader }) =>
   nodes.filter(node => node.works && !node.isWitness && (!node.isMember || !node.reaches(leader)))
+/** A node that has yet to step down cannot promote itself: its claim is still that of a correct cluster. */
+const demoted: Subjects = (membership, episode) =>
+  cutOff(membership, episode).filter(node => !membership.isPrimary(node))
 const deposed: Subjects = ({ stale, leader }) => (stale && stale !== leader ? [stale] : [])
 const members: Subjects = ({ nodes }) => nodes
 
 export const defects = {
   'second-primary': { symptom: 'claims-role', on: standbys },
-  'promotes-itself-in-partition': { symptom: 'claims-role', on: cutOff },
-  'minority-takes-role': { symptom: 'claims-role', on: cutOff },
+  'promotes-itself-in-partition': { symptom: 'claims-role', on: demoted },
+  'minority-takes-role': { symptom: 'claims-role', on: demoted },
   'minority-accepts-writes': { symptom: 'accepts-writes', on: cutOff },
   'never-fails-over': { symptom: 'no-failover', on: lostPrimary },
   'fails-over-too-late': { symptom: 'no-failover', on: lostPrimary },

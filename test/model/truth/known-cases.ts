@@ -26,6 +26,12 @@ export const knownCases: Record<string, Case> = {
     defect: neverFailsOver,
   }),
   'a hung service causes no failover': plainCase('any/primary-services-hung', { defect: neverFailsOver }),
+  'a node that steps down slowly promotes itself afterwards': plainCase('any/site-partition', {
+    topology: 'active-active',
+    timing: { ...plainTiming, demotionMs: 30_000 },
+    limits: { outage: 65_000, demotion: 34_000 },
+    defect: { ...promotesItself, lengthMs: 6000 },
+  }),
   'a partitioned node promotes itself again after 20 s': plainCase('any/primary-partitioned', {
     timing: { ...plainTiming, failoverMs: 12_000 },
     defect: promotesItself,
