@@ -5,6 +5,7 @@ import type { Endpoint } from '../../harness/endpoints/endpoint.ts'
 import { resolveNames } from '../../harness/host/host-names.ts'
 import { requestSamplersOf, runSampler } from '../../harness/probes/endpoint-samplers.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'
+import { UsualAnswers } from '../../harness/probes/usual-answers.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
 
 const { contextPath, endpoints } = workerData as { contextPath: string; endpoints: Endpoint[] }
@@ -16,7 +17,8 @@ const { signal } = stop
 const samples = new SampleWriter(context.historyPath)
 
 parentPort?.once('message', () => stop.abort(new Error('the probes are being stopped')))
-const samplers = endpoints.flatMap(endpoint => requestSamplersOf(endpoint, { clock, emit: samples.emit }, signal))
+const emit = new UsualAnswers(context.historyPath, signal).judging(samples.emit)
+const samplers = endpoints.flatMap(endpoint => requestSamplersOf(endpoint, { clock, emit }, signal))
 await Promise.all(samplers.map(sampler => runSampler(sampler, { clock, signal })))
 await samples.flush()
 process.exit(0)

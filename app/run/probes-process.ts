@@ -14,6 +14,7 @@ import { watchCrowd } from '../../harness/probes/cpu-wait.ts'
 import { watchNodeStalls } from '../../harness/engine/node-stalls.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'
 import { watchFromHere } from '../../harness/probes/from-here.ts'
+import { UsualAnswers } from '../../harness/probes/usual-answers.ts'
 import { resolveNames } from '../../harness/host/host-names.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 import { ignoreStopSignals } from '../../harness/host/stop-signals.ts'
@@ -45,6 +46,7 @@ const watching = watchFromHere({
   doors: [...whole, ...split.map(({ http: _, ...connections }) => connections)],
   crowd,
   nodeStalls: watchNodeStalls(context.target),
+  usual: new UsualAnswers(context.historyPath, stop.signal),
   clock: clockOf(context),
   emit: samples.emit,
   signal: stop.signal,

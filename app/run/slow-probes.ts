@@ -5,6 +5,7 @@ import { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { watchFromClient } from '../../harness/probes/from-client.ts'
 import type { Sampling } from '../../harness/probes/sampling.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'
+import { UsualAnswers } from '../../harness/probes/usual-answers.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
@@ -21,7 +22,8 @@ browser.takesPictures = false
 const access = accessTo(target, browser)
 const probes = system.watch(target)
 
-watchFromClient(access, system.doors(target), sampling)
+const usual = new UsualAnswers(context.historyPath, stop.signal)
+watchFromClient(access, system.doors(target), { ...sampling, emit: usual.judging(samples.emit) })
 for (const probe of probes) probe.start({ access, browser, looking: sampling, context })
 
 parentPort?.once('message', () => void end())

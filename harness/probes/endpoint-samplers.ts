@@ -18,6 +18,7 @@ import { behindOneConnection } from './kept.ts'
 import { keptTcp, tcpRequest } from './tcp-request.ts'
 import { tcp } from './tcp.ts'
 import { dnsLookup, udpRequest } from './udp.ts'
+import type { UsualAnswers } from './usual-answers.ts'
 import { ping } from './ping.ts'
 import { everyPeriod, type ScheduleOptions, type Tick } from './schedule.ts'
 
@@ -46,18 +47,30 @@ export function runSampler({ everyMs, look }: Scheduled, options: ScheduleOption
 }
 
 /** Aborting `signal` closes the keep-alive connection. */
-export function samplersOf(endpoint: Endpoint, history: Recording, signal: AbortSignal): Scheduled[] {
+export function samplersOf(
+  endpoint: Endpoint,
+  history: Recording,
+  signal: AbortSignal,
+  usual?: UsualAnswers,
+): Scheduled[] {
+  const judged = ({ clock, emit }: Recording): Recording => ({ clock, emit: usual?.judging(emit) ?? emit })
   const recording = unlessJumpHostFailed(endpoint.via, history)
-  if (endpoint.anyOf) return samplersOfAny(endpoint, endpoint.anyOf, recording)
+  if (endpoint.anyOf) return samplersOfAny(endpoint, endpoint.anyOf, recording, judged)
   const connection = takesConnections(endpoint) ? [{ everyMs: endpoint.everyMs, look: tcp(endpoint, recording) }] : []
-  return [...connection, ...requestSamplersOf(endpoint, recording, signal)]
+  return [...connection, ...requestSamplersOf(endpoint, judged(recording), signal)]
 }
 
-function samplersOfAny(endpoint: Endpoint, places: Endpoint[], recording: Recording): Scheduled[] {
+/** Each node's answer is judged first, so that an unusual one leads to the next node. */
+function samplersOfAny(
+  endpoint: Endpoint,
+  places: Endpoint[],
+  recording: Recording,
+  judged: (to: Recording) => Recording,
+): Scheduled[] {
   const probe = (everyMs: number, samplerAt: (place: Endpoint, to: Recording) => Sampler): Scheduled => ({
     everyMs,
     look: firstToServe(
-      places.map(place => to => samplerAt(place, to)),
+      places.map(place => to => samplerAt(place, judged(to))),
       recording,
     ),
   })

@@ -6,6 +6,7 @@ import type { Crowd } from './cpu-wait.ts'
 import { runSampler, samplersOf } from './endpoint-samplers.ts'
 import { rounded, type Emit } from './samples.ts'
 import { everyPeriod, percentile99, type Punctuality } from './schedule.ts'
+import type { UsualAnswers } from './usual-answers.ts'
 
 const hostPeriodMs = 1000
 /**
@@ -19,6 +20,7 @@ export async function watchFromHere({
   doors: endpoints,
   crowd,
   nodeStalls,
+  usual,
   clock,
   emit,
   signal,
@@ -27,12 +29,13 @@ export async function watchFromHere({
   crowd: Pick<Crowd, 'waitMs'>
   /** how long each node has had no CPU since the previous call, in ms */
   nodeStalls?: () => Record<string, number>
+  usual?: UsualAnswers
   clock: RunClock
   emit: Emit
   signal: AbortSignal
 }): Promise<void> {
   const punctuality: Punctuality = { slipsMs: [], missed: 0 }
-  const samplers = endpoints.flatMap(endpoint => samplersOf(endpoint, { clock, emit }, signal))
+  const samplers = endpoints.flatMap(endpoint => samplersOf(endpoint, { clock, emit }, signal, usual))
   const shortestMs = Math.min(...samplers.map(({ everyMs }) => everyMs))
   const start = now(clock)
   const firstAt = (periodMs: number): number => start + (periodMs > shortestMs ? offsetMs : 0)

@@ -14,6 +14,8 @@ import { hasExpectedBody } from './expected-text.ts'
 import { wrongValueIn } from './expected-values.ts'
 import { isReplaying } from '../tape.ts'
 
+type Answered = Exclude<Response, { error: string }>
+
 /** More redirects than this are a loop. */
 const mostRedirects = 5
 /** How long a request waits for another one, or for a page, that is trying the same password. */
@@ -98,7 +100,15 @@ function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Re
       const hasExpected = (): boolean =>
         hasExpectedBody(body, expect, `${port} ${path}`, response.headers['content-type'])
       if (!next) {
-        const value = answerIn(http, { status, body, host }, hasExpected)
+        const target = targetOf(request, response)
+        const redirect = target ? target.origin + target.pathname : redirects > 0 ? request.path : undefined
+        const value = {
+          ...answerIn(http, { status, body, host }, hasExpected),
+          // A query or a `;jsessionid` changes with each request, and may be a secret.
+          ...(redirect !== undefined && { redirect: redirect.replace(/[?;].*/s, '') }),
+        }
+        if (isServed(value) && !value.serves && target && onlyForwards(request, target))
+          return { value: { ...value, wrong: `${status} and only forwards to ${value.redirect}` } }
         const wrong = isServed(value) && http.exact ? wrongValueIn(readableOf(response), http.exact) : undefined
         return { value: wrong === undefined ? value : { ...value, wrong: `${status} ${wrong}` } }
       }
@@ -139,18 +149,31 @@ export function methodOf({ method, post }: EndpointHttp): string {
 }
 
 /** Follows redirects only within the endpoint, so that other servers get neither credentials nor probe traffic. */
-function redirected(
-  request: Request,
-  { status, headers: { location } }: Exclude<Response, { error: string }>,
-): Request | undefined {
-  const { http, host, port, path, method } = request
-  const isRedirect = status >= 300 && status < 400 && !http.serves?.includes(status)
-  if (!http.followRedirects || !isRedirect || location === undefined) return undefined
-  const address = `${host.includes(':') ? `[${host}]` : host}:${port}`
-  const own = [http.headers?.host ?? address, address].map(name => `${http.secure ? 'https' : 'http'}://${name}`)
-  const target = URL.parse(location, `${own[0]}${path}`)
-  if (!target || !own.some(origin => URL.parse(origin)?.origin === target.origin)) return undefined
+function redirected(request: Request, response: Answered): Request | undefined {
+  const { http, method } = request
+  const { status } = response
+  const target = targetOf(request, response)
+  if (!http.followRedirects || !target || http.serves?.includes(status)) return undefined
+  if (!ownUrlsOf(request).some(({ origin }) => origin === target.origin)) return undefined
   // Browsers and curl repeat method and body only after 307 and 308 (RFC 9110, 15.4).
   const asGet = status < 307 && method !== 'HEAD' ? { method: 'GET', body: undefined } : {}
   return { ...request, path: target.pathname + target.search, ...asGet }
+}
+
+function targetOf(request: Request, { status, headers: { location } }: Answered): URL | undefined {
+  const isRedirect = status >= 300 && status < 400 && location !== undefined
+  return isRedirect ? (URL.parse(location, ownUrlsOf(request)[0]) ?? undefined) : undefined
+}
+
+/** A load balancer sends clients on to HTTPS, or to the same page at another name, even if it has no backend. */
+function onlyForwards(request: Request, target: URL): boolean {
+  const isSame = ({ hostname, pathname }: URL): boolean => hostname === target.hostname || pathname === target.pathname
+  return request.http.followRedirects === true && ownUrlsOf(request).some(isSame)
+}
+
+/** The request's URL by the name in its Host header, and by its address. */
+function ownUrlsOf({ http, host, port, path }: Request): URL[] {
+  const address = `${host.includes(':') ? `[${host}]` : host}:${port}`
+  const scheme = http.secure ? 'https' : 'http'
+  return [http.headers?.host ?? address, address].flatMap(name => URL.parse(`${scheme}://${name}${path}`) ?? [])
 }

@@ -23,6 +23,7 @@ const http = z
         .literal(true)
         .optional()
         .describe('The status counts as good for this endpoint, such as 403 for a request without a login.'),
+      redirect: z.string().optional().describe('The path or URL that it redirected to, without a query.'),
       wrong: z.string().optional().describe('Why it is a failure despite its status.'),
     }),
     node: z.string().optional(),

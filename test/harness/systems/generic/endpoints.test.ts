@@ -44,6 +44,12 @@ describe('HTTP', () => {
     ['to/status/503', '', 'answers 503'],
     ['to/status/503', 'serves: [302]', undefined],
     ['to/http://127.0.0.2:1/', '', undefined],
+    [
+      'to/https://127.0.0.1:1/a?b',
+      '',
+      expect.stringMatching(/^answers 302 and only forwards to https:..127.0.0.1:1.a\. Use/),
+    ],
+    ['to/https://127.0.0.1:1/', 'serves: [302]', undefined],
     ['to/http://127.0.0.2:1/', 'expect: served by', expect.stringMatching(/^answers 302 without the expected text/)],
     ['loop', '', expect.stringMatching(/^answers 302 in a redirect loop.*`acceptStatus: \[302\]`/)],
     ['status/401', '', expect.stringMatching(/^answers 401\. Add or correct `login/)],
