@@ -15,9 +15,6 @@ export type { SourceOptions, SourceResult }
 
 type Options = SourceOptions & { access: Access }
 
-/** A console has answered an action of one line with an error message. */
-export class CommandRefused extends Error {}
-
 /** Reads it once, and notes no evidence. Rejects only if Haywire's own access fails, or if it is aborted. */
 export async function readSource(source: SourceLike, { access, ...options }: Options): Promise<SourceResult> {
   if (!access.readSource) throw new AccessError('missing', `\`${options.called}\` cannot be read through this access`)
@@ -37,8 +34,6 @@ export async function runSource(source: SourceLike, options: Options): Promise<s
   if (problem === undefined) return value.slice(-keptCharacters)
   const said = `\`${called}\`${where} ${problem}`
   if (output.connection === 'refused') throw new AccessError('unreachable', said)
-  const isOneLine = !longForm(source).command?.trim().includes('\n')
-  if (output.lacksExitCode && isOneLine && (output.isRejected || output.complaint)) throw new CommandRefused(said)
   throw output.timedOut ? new AccessError('timeout', said) : new Error(said)
 }
 

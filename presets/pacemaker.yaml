@@ -186,6 +186,9 @@ faults:
       cibadmin --create --scope constraints --xml-text \
         "<rsc_location id=\"haywire-switchover\" rsc=\"$RESOURCE\"$role node=\"$node\" score=\"INFINITY\"/>"
     undo: cibadmin --delete --scope constraints --xml-text '<rsc_location id="haywire-switchover"/>'
+    proveUndone: |
+      constraints=$(cibadmin --query --scope constraints)
+      case $constraints in *'id="haywire-switchover"'*) exit 1 ;; esac
 guarantees: [fencing]
 limits:
   # Corosync needs 7 s, fencing may take 60 s (stonith-timeout), and a promotion and a start 20 s each.

@@ -24,6 +24,9 @@ faults:
     do: /usr/local/sbin/switch-over
     undo: |
       curl -sSf -X PATCH -d '{"synchronous_node_count": null}' http://$HAYWIRE_ADDRESS:8008/config
+    proveUndone: |
+      config=$(curl -sSf http://$HAYWIRE_ADDRESS:8008/config)
+      case $config in *synchronous_node_count*) exit 1 ;; esac
 dataDirectories: [/var/lib/postgresql]
 guarantees:
   [

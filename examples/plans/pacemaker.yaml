@@ -67,6 +67,7 @@ cases:
         prove: &changed
           command: crm_attribute --name acceptance-test --query --quiet --default none
           equals: $HAYWIRE_UNIQUE
+          noneOf: none
         undo: crm_attribute --name acceptance-test --delete
       - { fault: power-off, on: primary, as: old }
       - check: { <<: *status, xpath: '//node[@online="false"][@unclean="false"]/@name', equals: $HAYWIRE_NODE_OLD }

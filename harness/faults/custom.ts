@@ -24,6 +24,7 @@ import {
 import { whyImpossible, whyNotReady } from './custom/readiness.ts'
 import { observe, untilItHolds, withUsualAnswer } from './custom/run.ts'
 import { healUnarmed, injectUnarmed } from './custom/unarmed.ts'
+import { untilShown } from './custom/unseen.ts'
 
 export { inShell, negationOf } from './custom/run.ts'
 export { whyNotReady, type CustomFault }
@@ -34,7 +35,7 @@ export interface FaultCommands {
   inject: string
   /** Exits 0 only while the fault is in effect. */
   prove: string
-  /** Removes the fault. It must also succeed if `inject` stopped halfway. */
+  /** Removes the fault, or the part of it that the proofs show. */
   undo: string
   /** Exits 0 only if the node is as it was before the fault. */
   proveUndone: string
@@ -96,7 +97,7 @@ export const customKind: FaultKind<CustomFault> = {
     return commands ? injectArmed(commands, { fault, node, context }) : injectUnarmed({ fault, node, context })
   },
 
-  prove: (fault, node, context) => untilItHolds('prove', { fault, node, context }),
+  prove: (fault, node, context) => untilShown({ fault, node, context }),
 
   async inForce(fault, node, context) {
     // The checks expect nothing of a node that is down, so they must learn when it is back.
@@ -118,8 +119,10 @@ export const customKind: FaultKind<CustomFault> = {
     const commands = rootCommandsOf(fault, node, access.target)
     // An undo elsewhere comes first, because it may give the node its disk back.
     if (isOnVictim(fault.commands.undo, fault, node)) await powerOn()
-    await (commands ? healArmed(commands, { fault, node, context }) : healUnarmed({ fault, node, context }))
+    const aimed = { fault, node, context }
+    const said = await (commands ? healArmed(commands, aimed) : healUnarmed(aimed))
     await powerOn()
+    return said
   },
 
   async proveHealed(fault, node, context) {

@@ -32,7 +32,7 @@ export interface SourceSteps {
   run: (
     source: string | StepSource,
     options?: SourceOptions & {
-      /** Reverses it when the scenario ends, however it ends. It runs on the same node, unless it has its own `on`. */
+      /** Reverses it at the end, however the scenario ends. Needs `prove`. Runs on the same node, or on its own `on`. */
       undo?: string | StepSource | undefined
       /**
        * Shows the change. It must say no before the action, yes after it, and no again after `undo`. It is read on the

@@ -223,18 +223,6 @@ export const failedWork = new RegExp(
 export const obstacle =
   /\b(?:cannot|can't|must|invalid|no such|(?<!\b(?:will|do) )not(?! required| needed)|is (?:in use|reserved))\b/i
 
-/** The action found its work done. */
-export const noChange =
-  /\balready\b|(?<!\d) unchanged$|^\W*(?:no changes?|nothing)(?: to \w+| (?:were )?made| changed)\W*$/im
-
-/** This is looked for in the action itself, and `existed` in its output. */
-export const creation = /add\b|\b(?:create|new|mkdir|import)\b|^POST /i
-
-export const existed =
-  /(?<!\b(?:now|not|longer|if) )\bexist(?:s|ed)\b(?!\W+false)|\b(?:updat|modif|overwr|replac|reus)\w+ (?:the |an )?existing\b/i
-
-export const alreadyExists = /\balready exists\b/i
-
 // Pages
 
 export const loginWords = /\b(?:log|sign)[ -]?[io]n\b|登录|anmeld|connexion|accedi/i

@@ -15,7 +15,7 @@ export interface RemainingChange {
   undo?: string
   /** its scenario failed or ended early, so the step that would reverse it may not have run */
   notPassed?: true
-  /** its step passed, and only the words of the answer kept the undo from running */
+  /** in a run of an earlier release: its step passed, and only the words of the answer kept the undo from running */
   withheld?: true
 }
 
@@ -83,15 +83,6 @@ export function whyNotUndone(
 ): 'uncertain' | 'not-undone' | undefined {
   if (undoing) return uncertain && undoing.notNeeded ? 'uncertain' : undefined
   return uncertain && proof === undefined ? 'uncertain' : 'not-undone'
-}
-
-/** One note for each undo that nothing but its own answer shows to have worked. */
-export function unprovenUndosIn(outline: Outline): string[] {
-  const changes = outline.flatMap(one => (one.type === 'step' && one.phase === 'begin' && one.change) || [])
-  const unproven = changes.flatMap(({ what, undo, proof }) => (undo !== undefined && proof === undefined ? what : []))
-  return [...new Set(unproven)].map(what =>
-    message('case.unproven-undo', 'the undo of "{what}" is unproven, because the step has no proof', { what }),
-  )
 }
 
 /** `5.1 step 2` */

@@ -10,7 +10,6 @@ import { count, roughly, sayFirst } from '../say.ts'
 import { withTitles } from './check-titles.ts'
 import { hasNoLimit, limitOf } from './figures.ts'
 import type { ObservedScenario } from './observed.ts'
-import { unprovenUndosIn } from './remaining-changes.ts'
 import { topicIn, topicsOf } from './topics.ts'
 import type { CheckVerdict } from './recorded.ts'
 import { isCritical, topics, type Topic } from '../../harness/topic.ts'
@@ -189,7 +188,6 @@ export function scopeOf(
     ...(exemptions.length > 0 && { exemptions: withTitles(exemptions, checks) }),
     noLimit: outagesWithoutLimit(view).map(outage => ({ ...where, ...outage })),
     caveats: [
-      ...unprovenUndosIn(view.outline),
       ...view.caveats,
       ...(recoveryMs > 0 ? ['no limit set for the time from a heal to a healthy cluster'] : []),
       ...(view.outline.some(event => event.type === 'step' && event.repeated) ? [watchedOnce] : []),

@@ -24,6 +24,7 @@ test.for([
 
 const enable = 'do: { clientCommand: model-add maintenance }'
 const resync = 'do: { clientCommand: model-work 150, expect: ok, timeout: 10min }'
+const prove = 'prove: { clientCommand: model-items, expect: maintenance }'
 const disable = 'do: { clientCommand: model-drop maintenance }'
 const budget = { stopAtMs: 60_000, expectedMs: [1] }
 
@@ -37,7 +38,7 @@ test.for([
 
 test.for([
   ['has yet to act', `wait: 150s; ${enable}; ${resync}; ${disable}`],
-  ['can be undone', `${enable}, undo: { clientCommand: model-drop maintenance }; wait: 150s; wait: healthy`],
+  ['can be undone', `${enable}, ${prove}, undo: { clientCommand: model-drop maintenance }; wait: 150s; wait: healthy`],
 ])('a case that %s is stopped in time', async ([, steps = '']) => {
   const run = await simulate(plainCase(caseWith(steps), { budget }))
   expect(run).toMatchObject({ exitCode: 4, items: [], left: ['case/1'] })

@@ -82,17 +82,3 @@ test.for<[string, Command[]]>([
   for (const text of await outputsOf(outcome)) expect(text).toMatch(/1 step 1: .*alarms-off.* has no undo/)
   expect(changeTable(await acceptanceOf(outcome)).rows).toHaveLength(1)
 })
-
-test.for([
-  ['Items', 'accepted with reservations', ['withheld undo']],
-  ['already exists', 'accepted', []],
-] as const)(
-  'a step that expects %j passes although its undo is withheld, and is %s',
-  async ([text, decision, kinds]) => {
-    const step = `{ do: { clientCommand: model-items, expect: ${text} }, undo: { clientCommand: model-drop monitor } }`
-    const outcome = await runPlan(planWith(caseOf(1, step)), [{ items: ['monitor already exists'] }])
-    expect(outcome).toMatchObject({ exitCode: 0, results: { 1: 'pass' } })
-    expect(outcome.console).toContain('Its undo was not run')
-    expect((await acceptanceOf(outcome)).verdict).toMatchObject({ decision, findings: kinds.map(kind => ({ kind })) })
-  },
-)

@@ -19,6 +19,7 @@ async function labWith(output: string, extract: string) {
 async function api(): Promise<{ url: string; received: string[] }> {
   const received: string[] = []
   const server = createServer((request, response) => {
+    if (request.method === 'GET') return void response.end(received.length === 1 ? 'made' : 'none')
     void text(request).then(body => response.end(String(received.push(`${request.url} ${body}`.trim()))))
   }).listen(0, '127.0.0.1')
   await once(server, 'listening')
@@ -41,7 +42,8 @@ test.for([
 ] as const)('%j, read by %j, goes to %s %s as %s', async ([output, extract, path, body, sent]) => {
   const [{ t, heal }, { url, received }] = await Promise.all([labWith(output, extract), api()])
   const request = { url: url + written(path), method: 'PUT', ...(body && { body: written(body) }) }
-  await Promise.allSettled([t.run(request, { undo: request })])
+  const prove = { url, expect: 'made' }
+  await Promise.allSettled([t.run(request, { undo: request, prove })])
   expect((await heal()).left).toEqual([])
   expect(received).toEqual(sent === undefined ? [] : [sent, sent])
 })

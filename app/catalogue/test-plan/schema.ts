@@ -58,7 +58,7 @@ const step = z
     heal: words.describe('Heals a fault, given by its `as`, its node or its name. `all` heals every fault.'),
     wait: timeOr('served', 'healthy').describe('Waits for a time, or until the cluster is `served` or `healthy`.'),
     do: textOr(schemas.run).describe('Runs a command, sends a request or acts on a page, once.'),
-    undo: besideAction.describe('Reverses `do` when the case ends, however it ends.'),
+    undo: besideAction.describe('Reverses `do` when the case ends, however it ends. Needs `prove`.'),
     prove: besideAction.describe('Shows the change: it says no before `do`, yes after it, and no again after `undo`.'),
     check: textOr(schemas.check).describe(
       "Checks a command, URL or page, or one of the target's `checks` by its name.",

@@ -1,13 +1,15 @@
 // Injects and undoes a user's fault with an undo timer. That needs both commands in the root shell of one machine.
 import { quote } from '../../access.ts'
 import type { FaultContext } from '../../fault.ts'
+import { undoNotNeeded } from '../../leases/journal.ts'
 import { nodeOf } from '../../own-commands.ts'
 import { isPlainCommand } from '../../source.ts'
 import { hasRootShell, type Target } from '../../target/target.ts'
 import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, whetherArmed } from '../armed-undo.ts'
 import { environmentFile, savedEnvironment } from '../saved-environment.ts'
 import { machineFor, variablesFor, type Aimed, type CustomFault, type FaultStep } from './parameters.ts'
-import { currentEnv, inShell, observe, succeed } from './run.ts'
+import { currentEnv, inShell, observe, readingOf, succeed } from './run.ts'
+import { isUnseen } from './unseen.ts'
 
 export interface RootCommands {
   machine: string
@@ -47,14 +49,20 @@ export async function injectArmed(commands: RootCommands, { fault, context }: Ai
   )
 }
 
-export async function healArmed(commands: RootCommands, aimed: Aimed<FaultContext>): Promise<void> {
-  const { lease } = aimed.context
+export async function healArmed(commands: RootCommands, aimed: Aimed<FaultContext>): Promise<string | void> {
+  const { lease, unproven } = aimed.context
   const there = { ...aimed, node: commands.machine }
   const env = { ...commands.env, ...currentEnv(aimed) }
   // Not armed: the fault never began, the node or a person undid it, or the node rebooted and may still have it.
   if (!(await isArmed(commands, aimed)) && (await observe('proveUndone', aimed).catch(() => undefined))?.satisfied)
-    await succeed('undo', `rm -f ${environmentFile(lease)}`, there)
-  else await succeed('undo', `${undoScript({ ...commands, env }, lease)} || exit\n${disarm(lease)}`, there)
+    return void (await succeed('undo', `rm -f ${environmentFile(lease)}`, there))
+  if (unproven) {
+    await succeed('undo', endInject(lease), there)
+    // The timer reads no proof, so it must not fire while Haywire waits for a late effect.
+    if ((await readingOf(aimed)) === 'as before') await succeed('undo', disarm(lease), there)
+    if (await isUnseen(aimed)) return succeed('undo', disarm(lease), there).then(() => undoNotNeeded)
+  }
+  await succeed('undo', `${undoScript({ ...commands, env }, lease)} || exit\n${disarm(lease)}`, there)
 }
 
 export async function isArmed({ machine }: RootCommands, aimed: Aimed<FaultContext>): Promise<boolean> {
@@ -80,9 +88,12 @@ exit $code`
   return `setsid /bin/sh -c ${quote(script)} || exit`
 }
 
-/** If Haywire was killed during `inject`, that command still runs and could cause the fault after the undo. */
 function undoScript({ undo, env }: RootCommands, lease: string): string {
+  return `${endInject(lease)}\n${inShell(undo, env)}`
+}
+
+/** If Haywire was killed during `inject`, that command still runs and could cause the fault after the undo. */
+function endInject(lease: string): string {
   const file = injectingFile(lease)
-  return `if [ -s ${file} ]; then kill -s KILL -- "-$(cat ${file})" 2>/dev/null; rm -f ${file}; fi
-${inShell(undo, env)}`
+  return `if [ -s ${file} ]; then kill -s KILL -- "-$(cat ${file})" 2>/dev/null; rm -f ${file}; fi`
 }

@@ -5,6 +5,7 @@ import type { Effect } from '../../history/history.ts'
 import { introduction, nodeOf } from '../../own-commands.ts'
 import type { Source } from '../../target/keys/source.ts'
 import { dataNodesOf, type Target } from '../../target/target.ts'
+import type { Baseline } from '../baseline.ts'
 
 export interface FaultSource extends Source {
   on?: string | undefined
@@ -17,7 +18,7 @@ export interface FaultSource extends Source {
 export type FaultStep = string | FaultSource
 
 export interface CustomFault {
-  /** without `proveUndone`, every heal runs `undo`, and its success is the proof */
+  /** only a switchover that leaves nothing behind lacks `proveUndone` */
   commands: { inject: FaultStep; prove: FaultStep; undo?: FaultStep; proveUndone?: FaultStep }
   /** environment variables for the commands */
   env?: Record<string, string>
@@ -32,6 +33,8 @@ export interface CustomFault {
   peer?: string
   /** what `prove` showed before the fault, without secrets, if no exit code tells its "no" from an error */
   usualAnswer?: string
+  /** what an exact `prove` selected before the fault, if that stands in for `proveUndone` */
+  baseline?: Baseline
 }
 
 export type Field = keyof CustomFault['commands']
@@ -44,6 +47,9 @@ export interface Aimed<Context = Pick<FaultContext, 'access' | 'signal'> & { lea
 }
 
 export const anyPeer = 'peer'
+
+/** The `undo` of a fault that leaves nothing behind. */
+export const nothing = ':'
 
 export function machineFor(step: FaultStep | undefined, { peer }: CustomFault, victim: string): string {
   const on = typeof step === 'object' ? step.on : undefined

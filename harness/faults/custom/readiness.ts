@@ -8,13 +8,14 @@ import {
   anyPeer,
   isOnVictim,
   machineFor,
+  nothing,
   peersOf,
   withPeer,
   type Aimed,
   type CustomFault,
   type FaultStep,
 } from './parameters.ts'
-import { observe, runAsRoot } from './run.ts'
+import { observe, runAsRoot, whyUndoIsUnsafe } from './run.ts'
 
 /** What the target file alone rules out. */
 export function whyImpossible(fault: CustomFault, node: string, target: Target): string | undefined {
@@ -50,9 +51,15 @@ export async function whyNotReady(
     typeof fault.commands.prove === 'string' ? ['exits 0', 'exit 0'] : ['holds', 'show a healthy state']
   if ((await observe('prove', aimed)).satisfied)
     return `\`prove\` already ${holds} on ${node}, so it cannot show that the fault took effect`
-  if (fault.commands.proveUndone === undefined) return undefined
+  const { undo = nothing, proveUndone } = fault.commands
+  if (proveUndone === undefined)
+    return undo === nothing
+      ? undefined
+      : '`undo` could delete what was there before. Add `proveUndone`, which succeeds only while nothing is to be undone'
   const { satisfied, observed } = await observe('proveUndone', aimed)
-  return satisfied ? undefined : `${observed}. It must ${hold} before the fault, or it cannot prove the undo`
+  return satisfied
+    ? whyUndoIsUnsafe(aimed)
+    : `${observed}. It must ${hold} before the fault, or it cannot prove the undo`
 }
 
 /** A syntax error or a refused login must not come to light only at the undo. */

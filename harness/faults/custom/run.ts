@@ -6,9 +6,19 @@ import { asAction } from '../../running-actions.ts'
 import { goesToShell, readSource, runSource, expectsText } from '../../source.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { eventually, type PollResult, NotObserved } from '../../time/eventually.ts'
-import { machineFor, type Aimed, type CustomFault, type FaultSource, type Field } from './parameters.ts'
+import {
+  machineFor,
+  taskOf,
+  variablesFor,
+  type Aimed,
+  type CustomFault,
+  type FaultSource,
+  type Field,
+} from './parameters.ts'
 import { answerOfExit } from '../../text/no-answer.ts'
 import { ableToFail } from '../../text/strict-script.ts'
+import { baselineOf, differenceFrom } from '../baseline.ts'
+import { whyNotOwn, type Reading } from '../own-change.ts'
 import { isFamiliar } from './familiar.ts'
 import { sayMs } from '../../time/duration.ts'
 import { isExact } from '../../values/exact-read.ts'
@@ -71,9 +81,40 @@ export async function observe(field: ProofField, aimed: Aimed): Promise<PollResu
 export async function withUsualAnswer(aimed: Aimed): Promise<CustomFault> {
   const { fault } = aimed
   const step = fault.commands.proveUndone
-  if (typeof step !== 'object' || !step.negated || !step.expect) return fault
-  const { shown, output } = await readSource(...asSource('prove', step, aimed))
-  return output.lacksExitCode || step.page ? { ...fault, usualAnswer: shown } : fault
+  if (typeof step !== 'object' || !step.negated || !(step.expect ?? isExact(step))) return fault
+  const no = await readSource(...asSource('prove', step, aimed))
+  return {
+    ...fault,
+    ...(step.expect && (no.output.lacksExitCode || step.page) && { usualAnswer: no.shown }),
+    ...(isExact(step) && { baseline: baselineOf(step, no) }),
+  }
+}
+
+/** Why `undo` could delete something that is already there, if no `proveUndone` says what must be there. */
+export async function whyUndoIsUnsafe(aimed: Aimed): Promise<string | undefined> {
+  const { fault, node, context } = aimed
+  const { undo, proveUndone: step } = fault.commands
+  const isAutomatic = undo !== undefined && taskOf(undo) === undefined
+  if (!isAutomatic || typeof step !== 'object' || !step.negated || !isExact(step)) return undefined
+  const no = await readSource(...asSource('prove', step, aimed))
+  const why = whyNotOwn(step, no, variablesFor(fault, node, context.access.target))
+  return why && `\`prove\` ${why}`
+}
+
+/** Whether the proofs show a fault, or a part of one. Never rejects. */
+export async function readingOf(aimed: Aimed): Promise<Reading> {
+  const { commands, baseline } = aimed.fault
+  try {
+    const [shown, gone] = [(await observe('prove', aimed)).value, (await observe('proveUndone', aimed)).value]
+    if (shown === true || gone === false) return 'changed'
+    if (shown === null || gone === null) return 'unreadable'
+    if (!baseline || typeof commands.prove === 'string') return 'as before'
+    const no = await readSource(...asSource('prove', commands.prove, aimed))
+    if (no.answer === null) return 'unreadable'
+    return differenceFrom(baseline, commands.prove, no) === undefined ? 'as before' : 'changed'
+  } catch {
+    return 'unreadable'
+  }
 }
 
 /** A negation is applied here, because the shell's `!` would turn "not installed" and "killed" into a proof. */

@@ -8,13 +8,12 @@ import { limited } from '../../time/deadline.ts'
 import { askUntilSeen } from '../../by-hand.ts'
 import { machineFor, taskOf, variablesFor, type Aimed } from './parameters.ts'
 import { act, observe, until, untilItHolds, type ProofField } from './run.ts'
-import { CommandRefused, longForm, timeoutOf } from '../../source.ts'
+import { isUnseen, untilShown } from './unseen.ts'
+import { undoNotNeeded } from '../../leases/journal.ts'
+import { longForm, timeoutOf } from '../../source.ts'
 
 /** The proof may need the very machine that the fault has cut off, and must not hold up the undo. */
 const glanceMs = 10_000
-
-/** The leases whose `inject` a console has refused. */
-const refused = new Set<string>()
 
 export async function injectUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
   const { fault, context } = aimed
@@ -24,31 +23,29 @@ export async function injectUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
     return context.doneByHand?.()
   }
   await act('inject', aimed).catch((error: unknown) => {
-    if (error instanceof CommandRefused) refused.add(context.lease)
     // Such a command may take its own session down. The proof decides whether it has worked.
     if (!isUnanswered(error) || !['off', 'cut-off'].includes(fault.effect)) throw error
   })
 }
 
-export function healUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
+export function healUnarmed(aimed: Aimed<FaultContext>): Promise<string | void> {
   const { fault, node, context } = aimed
   const { inject } = fault.commands
   if (taskOf(inject) !== undefined) return undo(aimed)
   const late = {
     commandOn: longForm(inject).command === undefined ? undefined : machineFor(inject, fault, node),
     timeoutMs: timeoutOf(inject) ?? fault.timeoutMs,
-    untilShown: () => untilItHolds('prove', aimed),
+    untilShown: () => untilShown(aimed),
   }
   return afterLateEffect(late, context, () => undo(aimed))
 }
 
-async function undo(aimed: Aimed<FaultContext>): Promise<void> {
+async function undo(aimed: Aimed<FaultContext>): Promise<string | void> {
   const { context } = aimed
   const task = taskFor('undo', aimed)
   if (task !== undefined) return undoByHand(task, aimed)
-  // If the name of a rule was in use, the undo would delete the user's own rule.
-  if (refused.delete(context.lease) && (await staysAway(aimed))) return
-  // Days later, someone may have undone it. An unproven fault may be half done, which no proof shows.
+  if (await isUnseen(aimed)) return undoNotNeeded
+  // Days later, someone may have undone it.
   if (context.mayBeLate && !context.unproven && (await isGone(aimed))) return
   await act('undo', aimed).catch(async (error: unknown) => {
     if (!(await isGone(aimed))) throw error
@@ -72,11 +69,6 @@ async function undoByHand(task: string, aimed: Aimed<FaultContext>): Promise<voi
 function taskFor(field: 'inject' | 'undo', { fault, node, context }: Aimed): string | undefined {
   const task = taskOf(fault.commands[field])
   return task && withVariables(task, variablesFor(fault, node, context.access.target))
-}
-
-/** A command may take effect after it has printed an error. */
-async function staysAway(aimed: Aimed): Promise<boolean> {
-  return !(await untilItHolds('prove', aimed)).proven && isGone(aimed)
 }
 
 async function isGone(aimed: Aimed): Promise<boolean> {

@@ -65,7 +65,7 @@ export const stepEvent = z
         byPerson: z.literal(true).optional(),
         lease: z.string().optional().describe('Its id in the journal, if it has an undo.'),
         undo: z.string().optional(),
-        proof: z.string().optional().describe('What shows the change. Without it, an undo is unproven.'),
+        proof: z.string().optional().describe('What shows the change.'),
         untouched: z.literal(true).optional().describe('The step was refused before it had changed anything.'),
         uncertain: z
           .literal(true)
@@ -74,7 +74,9 @@ export const stepEvent = z
         withheld: z
           .literal(true)
           .optional()
-          .describe('The step passed, but its undo does not run, because its answer seemed to deny a change.'),
+          .describe(
+            'Only in earlier releases: the step passed, but the words of its answer kept its undo from running.',
+          ),
       })
       .optional()
       .describe("What the scenario's own command or task changes."),

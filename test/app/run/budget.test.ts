@@ -37,7 +37,7 @@ test('a cluster that does not start in time is given up', async () => {
 test.for([
   ['do: { command: ./resync, timeout: 10min }', 10],
   ['do: { command: ./resync, timeout: 10min }, on: all', 30],
-  ['do: { command: ./resync, timeout: 10min }, undo: { command: ./revert, timeout: 5min }', 15],
+  ['do: { command: ./resync, timeout: 10min }, prove: ./synced, undo: { command: ./revert, timeout: 5min }', 15],
   ['do: { page: "http://192.0.2.10/", steps: [{ click: Resync }], expect: Done, timeout: 10min }', 10],
 ] as const)('`%s` fits in %i min, with a warning', async ([step, minutes]) => {
   const cases = await loadTestPlan(caseWith(`${step}; check: status`), lab)

@@ -158,15 +158,23 @@ test.for([
   ['busy', 'unhealed', 'unfit'],
 ])("after Ctrl-C, a step's undo follows the heal: %s", async ([undo, verdict, next]) => {
   const run = session()
+  const prove = { url: 'http://a/is-off' }
   run.access.readSource = async ({ url }) => {
-    run.access.done.push(url)
-    return { answer: !url.endsWith('busy'), shown: '', value: '', output: { text: '' } }
+    if (url !== prove.url) run.access.done.push(url)
+    return {
+      answer: run.access.done.includes('http://a/off') && !run.access.done.includes('http://a/on'),
+      shown: '',
+      value: '',
+      output: { text: '' },
+    }
   }
   run.access.target.bounds.convergenceMs = 1
   onTestFinished(() => delete run.access.target.bounds.convergenceMs)
   const body = async cluster => {
     await cluster.inject(powerOff('primary-node'))
-    await cluster.story.sourceSteps({ cluster }).run({ url: 'http://a/off' }, { undo: { url: `http://a/${undo}` } })
+    await cluster.story
+      .sourceSteps({ cluster })
+      .run({ url: 'http://a/off' }, { prove, undo: { url: `http://a/${undo}` }, within: '1ms' })
     run.interrupt.abort(new Error('interrupted'))
   }
   expect(await conduct(scenario(body), run)).toMatchObject({ verdict })

@@ -32,7 +32,7 @@ describe.skipIf(noSandbox)(`a killed run${noSandbox}`, () => {
   })
 
   test('the guardian ends an inject command that is still running', async () => {
-    const run = await running({ inject: 'touch /run/begun; sleep 600; touch /run/broken' })
+    const run = await running({ inject: 'touch /run/begun /run/broken; sleep 600; touch /run/broken' })
     await expect.poll(() => run.sh('ls /run'), { timeout: 30_000 }).toContain('begun')
     await run.kill()
     await until(() => !isAlive(run.guardian))

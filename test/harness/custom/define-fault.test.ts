@@ -95,6 +95,14 @@ describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
     expect(await files(node)).toBe('')
   })
 
+  test.for(['false', 'true'])('if `inject` is `%s` and no proof changes, `undo` does not run', async command => {
+    const node = await sandbox()
+    await node.sh('touch /run/of-the-user')
+    const fault = changed({ inject: command, undo: 'rm /run/of-the-user' }, { timeout: '1s' })
+    await expect(inject(node.access, customKind, fault)).rejects.toThrow('not proven')
+    expect([await node.sh('ls /run/of-the-user'), await files(node)]).toEqual(['/run/of-the-user', ''])
+  })
+
   test('an undo that exits 0 but leaves the fault is no heal', async () => {
     const node = await sandbox()
     const lease = await inject(node.access, customKind, changed({ undo: 'true' }))

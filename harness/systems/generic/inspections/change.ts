@@ -48,9 +48,7 @@ export const inSyncChangeKind: FaultKind<Change> = {
 
   heal: (change, origin, context) =>
     afterLateEffect({ commandOn: origin }, context, async () => {
-      // If `do` has failed because its name was in use, `undo` would delete what the user had before.
-      if (undoneInScenario.has(change) || (context.unproven && (await isUnchanged(change, origin, context)))) return
-      await undoOnPrimary(change, origin, context)
+      if (!undoneInScenario.has(change)) await undoIfChanged(change, origin, context)
     }),
 
   async proveHealed(change, origin, context) {
@@ -75,11 +73,11 @@ export const inSyncChangeKind: FaultKind<Change> = {
   undo: ({ undo }, node) => `on the primary (the change was made on ${node}): ${undo.trim()}`,
 }
 
-type Context = Pick<FaultContext, 'access' | 'signal'>
+type Context = Pick<FaultContext, 'access' | 'signal' | 'unproven'>
 
 /** Runs `undo` and leaves the lease open, so that the scenario can judge how it spreads before a heal repairs that. */
 export async function undoInScenario(fault: Fault<Change>, access: Access, sources: Sources): Promise<void> {
-  await undoOnPrimary(fault.parameters, fault.node, { access, signal: new AbortController().signal })
+  await undoIfChanged(fault.parameters, fault.node, { access, signal: new AbortController().signal }, sources)
   undoneInScenario.set(fault.parameters, sources)
 }
 
@@ -94,6 +92,31 @@ export async function requireValidSyntax(change: Change, node: string, context: 
     await runChange(key, { ...change, [key]: `printf '%s\\n' ${quote(change[key])} | sh -n` }, node, context)
 }
 
+/** If `do` has found its name in use, `undo` would delete what the user had before. */
+async function undoIfChanged(change: Change, origin: string, context: Context, sources?: Sources): Promise<void> {
+  const access = context.access as Access<GenericTarget>
+  const { item: name, original } = change
+  const item = new Map(syncedItemsOf(access.target)).get(name)
+  const browser = new KeptBrowser()
+  await using _browser = { [Symbol.asyncDispose]: () => browser.close() }
+  const reader = item && { name, item, sources: sources ?? new Sources(access, browser) }
+  if (original && reader && (await isUnchanged(original, reader, origin, context))) return
+  await undoOnPrimary(change, origin, context)
+}
+
+/** A node that cannot be read may be the only one that has the change, unless `do` has failed while it was away. */
+async function isUnchanged(
+  original: Fingerprint,
+  reader: ItemReader,
+  origin: string,
+  { signal, unproven }: Context,
+): Promise<boolean> {
+  const mismatches = await mismatchesOf(original, reader, signal)
+  if (!unproven || mismatches.length === placesOf(reader.item, reader.sources.target.nodes).length)
+    return mismatches.length === 0
+  return mismatches.every(({ where, isRead }) => !isRead && where !== origin)
+}
+
 /** The cluster may still be recovering, and its primary may have moved. */
 async function undoOnPrimary(change: Change, origin: string, { access, signal }: Context): Promise<void> {
   let firstTry: number | undefined
@@ -106,15 +129,6 @@ async function undoOnPrimary(change: Change, origin: string, { access, signal }:
     return { value: undefined, satisfied: failure === undefined, observed: failure ?? 'it exited 0', final }
   }
   await eventually('`undo` exits 0', undo, { within: `${bootLimitMs(access.target)}ms`, every: '2s', signal })
-}
-
-async function isUnchanged({ item: name, original }: Change, origin: string, context: Context): Promise<boolean> {
-  const access = context.access as Access<GenericTarget>
-  const item = new Map(syncedItemsOf(access.target)).get(name)
-  if (!item || !original) return false
-  const browser = new KeptBrowser()
-  await using _browser = { [Symbol.asyncDispose]: () => browser.close() }
-  return await isOriginalOn(origin, original, { name, item, sources: new Sources(access, browser) }, context.signal)
 }
 
 async function isOriginalOn(

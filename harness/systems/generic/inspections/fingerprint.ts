@@ -34,14 +34,14 @@ export async function mismatchesOf(
   { salt, hash }: Fingerprint,
   reader: ItemReader,
   signal: AbortSignal,
-): Promise<{ where: string; why: string }[]> {
+): Promise<{ where: string; why: string; isRead: boolean }[]> {
   const { item, sources } = reader
   const found = await readEach(item, placesOf(item, sources.target.nodes), async place => {
-    const why = await hashAt(place, salt, reader, signal).then(
-      now => (now === hash ? undefined : 'does not show the original lines'),
-      (error: unknown) => `could not be read (${sources.redacted(messageOf(error))})`,
+    const where = placeName(item, place)
+    return hashAt(place, salt, reader, signal).then(
+      now => (now === hash ? [] : [{ where, why: 'does not show the original lines', isRead: true }]),
+      (error: unknown) => [{ where, why: `could not be read (${sources.redacted(messageOf(error))})`, isRead: false }],
     )
-    return why === undefined ? [] : [{ where: placeName(item, place), why }]
   })
   signal.throwIfAborted()
   return found.flat()

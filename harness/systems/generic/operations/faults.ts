@@ -2,7 +2,7 @@
 import { nameOf, type Cluster, type NodeLike } from '../../../cluster.ts'
 import type { Fault } from '../../../fault.ts'
 import { customKind, faultEffects, negationOf, longestTimeoutMs, type CustomFault } from '../../../faults/custom.ts'
-import type { FaultStep } from '../../../faults/custom/parameters.ts'
+import { nothing, type FaultStep } from '../../../faults/custom/parameters.ts'
 import { message } from '../../../message.ts'
 import { introduction, nodeOf } from '../../../own-commands.ts'
 import { addressOf, hasRootShell, type Target, type TargetNode } from '../../../target/target.ts'
@@ -52,7 +52,7 @@ export function switchover(primary: NodeLike, candidate: NodeLike, cluster: Pick
     defined: {
       prove: negated(role?.command ?? '', node, cluster.target),
       // Even an empty undo ends a root command that is still running.
-      ...(isForRoot(defined.do, node, cluster.target) && { undo: ':' }),
+      ...(isForRoot(defined.do, node, cluster.target) && { undo: nothing }),
       ...defined,
       // If the role comes back, that is a failback for the checks to judge.
       mayEndByItself: true,

@@ -1,22 +1,23 @@
 // The action of a step with its `undo` and its `prove`: what it does on one node, and what shows that it has worked.
 import type { Fault } from '../../../fault.ts'
+import { readUntil, whyNotOwn } from '../../../faults/own-change.ts'
 import type { StepEvent } from '../../../history/history.ts'
 import { stepChange } from '../../../leases/journal.ts'
 import { message } from '../../../message.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import { note } from '../../../scenario/steps/notes.ts'
-import { expectsText, timeoutOf } from '../../../source.ts'
+import { timeoutOf } from '../../../source.ts'
+import type { Source } from '../../../sources/keys.ts'
 import type { Answer } from '../../../sources/note.ts'
 import { NoEvidence, picturedNow } from '../../../sources/output.ts'
-import { isOnEachNode, type Place } from '../../../sources/placeholders.ts'
+import { isOnEachNode, variablesAt, type Place } from '../../../sources/placeholders.ts'
 import { folderOf } from '../../../sources/read-command.ts'
 import { readEach } from '../../../sources/read.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import { sayAt, type Companion } from './companion.ts'
-import { answerByProof, asProof, untilProofSays, usualNoOf, type UsualNo } from './proof.ts'
+import { answerByProof, asProof, usualNoOf, type UsualNo } from './proof.ts'
 import type { StepChange } from './step-change.ts'
 import type { StepReader } from './step-reader.ts'
-import { hasMadeChange, isWithheldByWords } from './undo.ts'
 
 interface ActionParts {
   undo: Companion | undefined
@@ -29,8 +30,6 @@ interface ActionParts {
 export interface Attempt {
   change: NonNullable<StepEvent['change']>
   output: string
-  /** its undo is due at the end, unless the proof then reads as before the action */
-  needsUndo: boolean
 }
 
 export class Action {
@@ -47,13 +46,11 @@ export class Action {
     this.undo = undo
     this.prove = prove
     this.#lagMs = lagMs
-    if (
-      undo &&
-      !prove &&
-      !expectsText(undo.source) &&
-      (undo.isTyped || undo.source.page || undo.source.exitCode === 'any')
-    )
-      throw new TypeError('`undo` needs `expect`, or the step a `prove`, because no exit code shows that it has worked')
+    if (undo && !prove)
+      throw new TypeError(
+        '`undo` needs `prove`, or it could delete what was there before. Add a source that shows the change, as in ' +
+          '`prove: { command: show users, cell: { row: monitor, column: Name }, count: 1 }`',
+      )
     const { on = 'primary' } = reader.source
     const isOnSeveral = Array.isArray(on) ? on.length > 1 : on !== 'primary'
     if (prove && isOnSeveral && (prove.on || !isOnEachNode(prove.source)))
@@ -68,14 +65,13 @@ export class Action {
   /** Reads the proof everywhere before the first action, whose change may spread. Rejects unless each answer is no. */
   async lookBefore(prove: Companion, places: Place[], signal: AbortSignal): Promise<PollResult<Answer[]>> {
     const answers = await readEach(prove.source, places, place => proofAt(prove, place, signal))
-    for (const one of answers)
-      if (one.answer === false) this.#usual.set(one.place.node?.name, usualNoOf(prove.source, one))
     return prove.reader.concluded(
-      answers.map(one =>
-        one.answer === false
-          ? { ...one, answer: true, said: `${one.problem}, before the action` }
-          : { ...one, answer: null, problem: `${one.problem ?? alreadyThere}, so nothing was done` },
-      ),
+      answers.map(one => {
+        const objection = this.#objectionTo(one, prove.source)
+        if (objection !== undefined) return { ...one, answer: null, problem: objection }
+        this.#usual.set(one.place.node?.name, usualNoOf(prove.source, one))
+        return { ...one, answer: true, said: `${one.problem}, before the action` }
+      }),
     )
   }
 
@@ -87,7 +83,7 @@ export class Action {
       undo: undo?.say(place),
       proof: prove?.say(place),
     }
-    return { change, output: '', needsUndo: false }
+    return { change, output: '' }
   }
 
   /** It cannot be aborted: the action would stay half done, or make its change after the undo. */
@@ -103,12 +99,7 @@ export class Action {
     const acted = await reader.read(place, signal, { hasProof: prove !== undefined })
     attempt.output = acted.value
     if (acted.output.isUntouched) change.untouched = true
-    if (prove && !change.untouched) return this.#proven(prove, acted, attempt, signal)
-    attempt.needsUndo = hasMadeChange(reader.source, acted)
-    if (!undo || attempt.needsUndo) return reader.concluded([acted])
-    change.uncertain = true
-    if (isWithheldByWords(reader.source, acted)) change.withheld = true
-    return reader.concluded([acted])
+    return prove && !change.untouched ? this.#proven(prove, acted, attempt, signal) : reader.concluded([acted])
   }
 
   /** The lease that carries its undo. */
@@ -137,15 +128,24 @@ export class Action {
     }
   }
 
+  #objectionTo(before: Answer, proof: Source): string | undefined {
+    if (before.answer !== false) return `${before.problem ?? 'already shows the change'}, so nothing was done`
+    const why = this.undo && whyNotOwn(proof, before, variablesAt(before.place))
+    return why && `${why}. Nothing was done`
+  }
+
   async #proven(prove: Companion, acted: Answer, attempt: Attempt, signal: AbortSignal): Promise<PollResult<Answer[]>> {
     const { reader, undo } = this
     const { place, where, shown, problem, output } = acted
-    attempt.needsUndo = true
     // The proof may be read in the same tab.
     const picture = await picturedNow(output.picture)
     if (picture || shown !== '')
       note(this, { title: sayAt(place, reader), text: () => reader.redacted(shown), ...(picture && { picture }) })
-    const proof = await untilProofSays(true, () => proofAt(prove, place, signal), { lagMs: this.#lagMs, signal })
+    const proof = await readUntil(
+      ({ answer }) => answer === true,
+      () => proofAt(prove, place, signal),
+      { lagMs: this.#lagMs, signal },
+    )
     if (undo && !proof.answer) attempt.change.uncertain = true
     const answer = answerByProof(acted, proof.answer)
     if (answer) return prove.reader.concluded([proof])
@@ -159,8 +159,6 @@ export const beforeAction = {
   title: message('step.change-not-there', 'the change is not there before the action'),
   expected: message('reason.proof-says-no', 'the proof says no at first'),
 }
-
-const alreadyThere = 'already shows the change'
 
 async function proofAt({ reader, source, on }: Companion, place: Place, signal: AbortSignal): Promise<Answer> {
   const runsOn = on === 'primary' ? place.primary?.name : on?.[0]

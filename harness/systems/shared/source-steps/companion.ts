@@ -15,7 +15,7 @@ export class Companion {
   readonly reader: StepReader
   readonly on: OwnPlace
   /** its command goes to a console, which has no exit codes */
-  readonly isTyped: boolean
+  readonly #isTyped: boolean
 
   /** Throws if it is unclear where it runs. */
   constructor(key: 'undo' | 'prove', reader: StepReader, on: OwnPlace, action: StepReader) {
@@ -28,7 +28,7 @@ export class Companion {
     if (usesPrimary(source) && on !== 'primary' && !refersToPrimary(action.source))
       throw new TypeError(`\`${key}\` names the primary, but the step does not: add \`on: primary\` inside \`${key}\``)
     const nodes = Array.isArray(where) ? where.map(name => machineNamed(name, target)) : dataNodesOf(target.nodes)
-    this.isTyped = source.command !== undefined && !nodes.every(node => goesToShell(source, target, node))
+    this.#isTyped = source.command !== undefined && !nodes.every(node => goesToShell(source, target, node))
   }
 
   get source(): Source {
@@ -46,7 +46,7 @@ export class Companion {
   whyNoUndo(place: Place): string | undefined {
     const { reader, on } = this
     try {
-      requireSendable(this.source, { variables: reader.variables }, this.isTyped)
+      requireSendable(this.source, { variables: reader.variables }, this.#isTyped)
     } catch (error) {
       if (!(error instanceof NotSent)) throw error
       return `\`undo\` could not run: ${error.message}`

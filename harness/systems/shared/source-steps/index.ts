@@ -269,7 +269,7 @@ export class Steps implements SourceSteps {
     }
     await journalled(
       action.changeAt(undo, place, { act: underLease, secrets: [...this.#secrets] }),
-      () => attempt.needsUndo,
+      () => !attempt.change.untouched,
     )
     await acted
     return attempt.output
@@ -436,11 +436,10 @@ export class Steps implements SourceSteps {
       ? `${preposition} ${sayOn(source.on, reader.service)}${source.clientCommand ? ',' : ':'} `
       : ''
     const { undo, proof } = own.recorded?.change ?? {}
-    const unproven = proof === undefined ? 'unproven, because the step has no `prove`. ' : ''
     story.wouldRun(where + saySource(source), {
       ...(!own.within && { timeout: limitOf(source, own.action ? actionLimitMs : readLimitS * 1000) }),
       ...(proof !== undefined && { proof }),
-      ...(undo !== undefined && { undo: `${unproven}Haywire runs at the end, ${undo}` }),
+      ...(undo !== undefined && { undo: `Haywire runs at the end, ${undo}` }),
     })
   }
 }

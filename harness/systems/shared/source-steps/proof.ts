@@ -1,10 +1,9 @@
 // Judges the proof of a step's change, and the action whose result that proof decides.
+import { baselineOf, differenceFrom, type Baseline } from '../../../faults/baseline.ts'
 import { isFamiliar } from '../../../faults/custom/familiar.ts'
 import { expectsText, type SourceResult } from '../../../source.ts'
 import type { Source } from '../../../sources/keys.ts'
-import { eventually, NotObserved, type PollResult } from '../../../time/eventually.ts'
 import { isExact } from '../../../values/exact-read.ts'
-import { baselineOf, differenceFrom, type Baseline } from './baseline.ts'
 
 /** How long an effect may take to show, unless the step has `within`. */
 export const usualLag = '30s'
@@ -39,32 +38,14 @@ export function asProof<Result extends SourceResult>(result: Result, source: Sou
   // A console's error message means no only if it is in `absent`.
   const isNotFound = status === 404 || status === 410 || complaint !== undefined
   const mayFail = isNotFound || (isBare && (connection || !(source.url ?? source.page)))
+  const allowing = (source.url ?? source.page) ? `acceptStatus: [200, ${status ?? 'STATUS'}]` : 'exitCode: any'
   if (failure !== undefined && !mayFail)
-    return unknown('is an error (if it means no, set `exitCode` or `acceptStatus`)')
+    return unknown(`is an error (if it means no, add \`${allowing}\` to \`prove\`)`)
   const isUsual =
     !usual || ((failure ?? usual.failure) === usual.failure && isFamiliar(result.shown, source, usual.shown))
   if (!isUsual) return unknown('is unlike its answer before the action')
   const problem = usual?.baseline && differenceFrom(usual.baseline, source, result)
   return problem === undefined ? result : { ...result, answer: null, problem }
-}
-
-/** Reads a proof until it gives the wanted answer, and returns its last result. `read` must not reject. */
-export async function untilProofSays<Result extends SourceResult>(
-  wanted: boolean,
-  read: () => Promise<Result>,
-  { lagMs, signal }: { lagMs: number; signal: AbortSignal },
-): Promise<Result> {
-  let last: Result | undefined
-  const look = async (): Promise<PollResult<Result>> => {
-    last = await read()
-    return { value: last, satisfied: last.answer === wanted, observed: last.problem ?? 'yes' }
-  }
-  // Each reading has its own timeout.
-  const options = { within: `${lagMs}ms`, pollWithin: '24h', every: '500ms', signal } as const
-  return eventually('the proof', look, options).then(
-    ({ value }) => value,
-    (error: unknown) => (error instanceof NotObserved && last ? last : Promise.reject(error)),
-  )
 }
 
 /**

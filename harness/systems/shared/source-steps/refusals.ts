@@ -1,4 +1,4 @@
-// Recognizes a console or page that shows the expected text of a `do` or `undo`, but has refused some of the work.
+// Recognizes a console or page that shows the expected text of a `do`, but has refused some of the work.
 import { linesOf } from '../../../access/console/errors.ts'
 import { onlyShows } from '../../../access/console/script.ts'
 import type { SourceResult } from '../../../source-result.ts'

@@ -1,6 +1,7 @@
 // The change of a step that has an `undo`. It is journalled like a fault, so any process can undo it.
 import { AccessError, quote } from '../../../access.ts'
 import type { FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { readBeforeUndo, readUntil, type Reading } from '../../../faults/own-change.ts'
 import { stepChange, undoNotNeeded } from '../../../leases/journal.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import { readSource, timeoutOf, type SourceResult } from '../../../source.ts'
@@ -8,9 +9,7 @@ import { readLimitS } from '../../../sources/output.ts'
 import { folderOf } from '../../../sources/read-command.ts'
 import type { Source } from '../../../target/keys/source.ts'
 import type { OwnPlace } from './companion.ts'
-import { machineNamed } from './places.ts'
-import { asProof, untilProofSays, type UsualNo } from './proof.ts'
-import { unlessRefused } from './refusals.ts'
+import { asProof, type UsualNo } from './proof.ts'
 import { unanswered } from './step-reader.ts'
 
 export interface StepChange {
@@ -23,7 +22,7 @@ export interface StepChange {
   place: { node?: string | undefined; primary?: string | undefined; variables: Record<string, string> }
   /** where the undo runs */
   on?: OwnPlace
-  /** the step's `prove`, which has said no before the action */
+  /** the step's `prove`, which has said no before the action; the journal of an earlier release may lack it */
   proof?: ChangeProof
   /** where a `clientCommand` runs */
   folder: string
@@ -45,7 +44,7 @@ export type Recovery = (
   context: FaultContext,
 ) => Promise<{ primary: string | undefined; wasUnhealthy: boolean } | undefined>
 
-const unknownResult = 'the run ended during the step, so `undo` was not run. Check whether the step made its change'
+const unknownResult = 'the step has no `prove`, so `undo` was not run. Check whether the step made its change'
 
 export function stepChangeKind(recovery: Recovery): FaultKind<StepChange> {
   const proofs = new WeakMap<FaultContext, Proof>()
@@ -62,8 +61,8 @@ export function stepChangeKind(recovery: Recovery): FaultKind<StepChange> {
     prove: async () => ({ proven: true, evidence: 'the step has ended' }),
 
     async heal(change, _, context) {
-      if (context.unproven && !change.proof) return undefined
-      const { proof, hasRun } = await undo(change, context, recovery)
+      if (!change.proof) return undefined
+      const { proof, hasRun } = await undo({ ...change, proof: change.proof }, context, recovery)
       if (!proof.proven && !hasRun) throw new Error(proof.why)
       proofs.set(context, proof)
       return hasRun ? undefined : undoNotNeeded
@@ -74,62 +73,51 @@ export function stepChangeKind(recovery: Recovery): FaultKind<StepChange> {
   }
 }
 
+type ProvenChange = StepChange & { proof: ChangeProof }
+
 interface Undone {
   proof: Proof
   hasRun: boolean
 }
 
-async function undo(written: StepChange, context: FaultContext, recovery: Recovery): Promise<Undone> {
-  const attempt = (change: StepChange, isHealthy: boolean): Promise<Undone> =>
-    change.proof ? provenAttempt(change, change.proof, context, isHealthy) : unprovenAttempt(change, context)
-  if (written.on === 'primary' || written.proof?.on === 'primary') {
+async function undo(written: ProvenChange, context: FaultContext, recovery: Recovery): Promise<Undone> {
+  if (written.on === 'primary' || written.proof.on === 'primary') {
     const { primary } = (await recovery(context)) ?? {}
     if (primary === undefined) throw new Error('`undo` did not run, because it needs a healthy cluster with a primary')
-    return attempt({ ...written, place: { ...written.place, primary } }, true)
+    return attempt({ ...written, place: { ...written.place, primary } }, context, true)
   }
   // It does not wait at first, because the change may be what keeps the cluster unhealthy.
-  const first = await attempt(written, false)
+  const first = await attempt(written, context, false)
   if (first.proof.proven) return first
   const recovered = await recovery(context)
-  if (!recovered?.wasUnhealthy && !(recovered && written.proof && !first.hasRun)) return first
-  const second = await attempt(written, true)
+  if (!recovered || (first.hasRun && !recovered.wasUnhealthy)) return first
+  const second = await attempt(written, context, true)
   return { ...second, hasRun: first.hasRun || second.hasRun }
 }
 
-async function unprovenAttempt(change: StepChange, context: FaultContext): Promise<Undone> {
-  const { result, hasRun, say } = await ask('undo', change, context)
-  const { expect } = change.undo
-  const success = expect ? `showed "${expect.join('", "')}"` : 'succeeded'
-  return {
-    proof: result.answer ? { proven: true, evidence: say(success) } : { proven: false, why: say(result.problem) },
-    hasRun,
-  }
-}
-
-/** The proof said no before the action, so only the same no keeps the undo from running. */
-async function provenAttempt(
-  change: StepChange,
-  { source, lagMs, usual }: ChangeProof,
-  context: FaultContext,
-  isHealthy: boolean,
-): Promise<Undone> {
-  const read = async (): Promise<SourceResult & { said: string }> => {
+async function attempt(change: ProvenChange, context: FaultContext, isHealthy: boolean): Promise<Undone> {
+  const { source, lagMs, usual } = change.proof
+  const read = async (): Promise<{ reading: Reading; said: string }> => {
     const { result, say } = await ask('prove', change, context)
-    const judged = asProof(result, source, usual)
-    return { ...judged, said: say(judged.problem ?? 'still shows the change') }
+    const { answer, problem } = asProof(result, source, usual)
+    const other = asProof(result, source).answer === null ? 'unreadable' : 'changed'
+    return { reading: answer === false ? 'as before' : other, said: say(problem ?? 'still shows the change') }
   }
   const waiting = { lagMs, signal: context.signal }
   // The action of a run that was killed may still be at work.
-  const before = await (context.unproven && !context.mayBeLate ? untilProofSays(true, read, waiting) : read())
+  const before = await readBeforeUndo(read, {
+    ...waiting,
+    mayYetChange: Boolean(context.unproven && !context.mayBeLate),
+  })
   // A node that is still recovering may lack the change only for now.
-  if (before.answer === false && !isHealthy)
+  if (before.reading === 'as before' && !isHealthy)
     return { proof: { proven: false, why: `${before.said}, but the cluster is not healthy` }, hasRun: false }
-  if (before.answer === false)
+  if (before.reading === 'as before')
     return { proof: { proven: true, evidence: `${before.said}, so \`undo\` did not run` }, hasRun: false }
   const { result, hasRun, say } = await ask('undo', change, context)
   const undone = say(result.problem ?? 'reported no error')
-  const after = hasRun ? await untilProofSays(false, read, waiting) : before
-  const isGone = after.answer === false && !result.output.isCutShort
+  const after = hasRun ? await readUntil(({ reading }) => reading === 'as before', read, waiting) : before
+  const isGone = after.reading === 'as before' && !result.output.isCutShort
   return {
     proof: isGone ? { proven: true, evidence: after.said } : { proven: false, why: `${undone}; ${after.said}` },
     hasRun,
@@ -145,10 +133,10 @@ interface Asked {
 }
 
 /** Never rejects. */
-async function ask(called: 'undo' | 'prove', change: StepChange, { access, signal }: FaultContext): Promise<Asked> {
+async function ask(called: 'undo' | 'prove', change: ProvenChange, { access, signal }: FaultContext): Promise<Asked> {
   const { place, secrets, folder, proof } = change
   const isAction = called === 'undo'
-  const { source: written, on } = proof && !isAction ? proof : { source: change.undo, on: change.on }
+  const { source: written, on } = isAction ? { source: change.undo, on: change.on } : proof
   const { clientCommand } = written
   // `haywire heal` may be started in any folder.
   const isElsewhere = clientCommand !== undefined && folder !== folderOf(access.target)
@@ -164,12 +152,10 @@ async function ask(called: 'undo' | 'prove', change: StepChange, { access, signa
       `\`${called}\`${machine ? ` on ${machine}` : ''} ${words}`,
     )
   try {
-    const acting = isAction && { isAction, hasProof: proof !== undefined, limitMs: actionLimitMs }
+    const acting = isAction && { isAction, hasProof: true, limitMs: actionLimitMs }
     const node = place.node ?? runsOn
-    const read = await readSource(source, { ...place, node, access, signal, runsOn, called, secrets, ...acting })
-    const [own, primary] = [node, place.primary].map(name => (name ? machineNamed(name, access.target) : undefined))
-    const result = proof ? read : unlessRefused(read, source, { ...place, node: own, primary })
-    return { result, hasRun: read.output.connection !== 'refused', say }
+    const result = await readSource(source, { ...place, node, access, signal, runsOn, called, secrets, ...acting })
+    return { result, hasRun: result.output.connection !== 'refused', say }
   } catch (error) {
     const hasRun = error instanceof AccessError && ['timeout', 'broken', 'host-changed'].includes(error.kind)
     return { result: unanswered(error), hasRun, say }

@@ -29,13 +29,9 @@ test.for([
   [`${stop}, for: 1min; ${check}, since: heal`, 'counted from the heal in step 1'],
   [`${stop}; fault: isolate, on: standby; ${check}, since: fault old`, 'counted from the fault in step 1'],
   [`remember: x, from: ./x; ${stop}; compare: x, within: 5s, since: fault`, 'counted from the fault in step 2'],
-  [
-    `do: ./off, undo: ./on; ${check}`,
-    'undo: unproven, because the step has no `prove`. Haywire runs at the end, on the same node: ./on',
-  ],
   ['do: ./off, undo: { page: /on }, prove: ./is-off', 'proof: on the same node: ./is-off'],
   ['do: ./off, undo: ./on, prove: ./is-off', 'undo: Haywire runs at the end'],
-  [`${stop}; do: ./off, undo: { command: ./on, on: switch }`, 'at the end, on switch: ./on'],
+  [`${stop}; do: ./off, prove: ./is-off, undo: { command: ./on, on: switch }`, 'at the end, on switch: ./on'],
 ])('%s is planned', async ([steps, text]) => {
   expect(await planned(steps)).toContain(text)
 })
@@ -58,7 +54,7 @@ test.for([
   [`${stop}; check: status, since: fault`, 'within: is missing'],
   [`${stop}; ${check}, on: standby, since: fault`, 'step 2, on: name the nodes'],
   [`${stop}; check: status, on: primary, as: old; ${check}, on: old, since: fault`, 'old gets its meaning too late'],
-  [`${check}; do: ./off, undo: { page: /on }`, '`undo` needs `expect`'],
+  [`${check}; do: ./off, undo: ./on`, 'step 2: `undo` needs `prove`'],
   ['do: { url: /off }, prove: ./is-off', '`prove` needs its own `on`'],
   ['do: ./off, on: all, prove: { url: /is-off }', '`prove` must be read on each'],
   ['do: ./off, prove: { page: /alarms }', 'or an error would pass'],

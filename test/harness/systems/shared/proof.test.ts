@@ -4,7 +4,6 @@ import { createServer } from 'node:http'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { redactRun } from '../../../../app/targets/redaction.ts'
 import { readHistory } from '../../../../harness/history/history.ts'
-import { unprovenUndosIn } from '../../../../reports/verdict/remaining-changes.ts'
 import { context, stateHome } from '../../../doomed.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 import { portOf } from '../../probes/listening.ts'
@@ -26,13 +25,12 @@ describe('on a shell', () => {
     await t.run(`${add}; echo It already exists`, proven)
     expect([(await heal()).left, log(), remaining()]).toEqual([[], ['add', 'delete'], []])
     expect(events().at(-1)?.title).toMatch(/^Undone afterwards, as the proof shows: on n1/)
-    expect(unprovenUndosIn(events())).toEqual([])
   })
 
   test.for([
     ['test $HAYWIRE_NODE = n2', 'n2 already shows the change, so nothing was done'],
     ['exit 127', 'exited 127, so nothing was done'],
-    [{ command: 'exit 1', expect: 'monitor' }, 'exited 1, which is an error'],
+    [{ command: 'exit 1', expect: 'monitor' }, 'is an error (if it means no, add `exitCode: any` to `prove`)'],
   ] as const)('if %j does not say no on each node, nothing runs', async ([prove, why]) => {
     const { t, add, proven, heal, log, remaining, ended } = shell()
     const result = await ended(t.run(add, { ...proven, prove, on: ['n1', 'n2'] }))
@@ -125,16 +123,19 @@ describe('on a shell', () => {
   })
 
   test('nothing is done if a remembered value would keep the undo from running', async () => {
-    const { t, add, log, remaining, ended } = shell()
+    const { t, add, proven, log, remaining, ended } = shell()
     await t.read('echo nightly 2', { name: 'name' })
-    expect(await ended(t.run(add, { undo: 'snapctl delete $HAYWIRE_VALUE_NAME' }))).toContain('`undo` could not run')
+    expect(await ended(t.run(add, { ...proven, undo: 'snapctl delete $HAYWIRE_VALUE_NAME' }))).toContain(
+      '`undo` could not run',
+    )
     expect([log(), remaining()]).toEqual([[], []])
   })
 })
 
 describe('an exact proof', () => {
-  const alarms = { field: 'Alarms', equals: 'off' }
+  const alarms = { field: 'Alarms', equals: 'off', noneOf: 'on' }
   const state = { cell: { row: 'test', column: 'State' }, equals: 'active' }
+  const unlocked = { ...state, noneOf: 'locked' }
   const exists = { cell: { row: 'test', column: 'Name' }, count: 1 }
   const users = (...rows: string[]): string => ['Name   State', 'admin  active', ...rows].join('\n')
   const [active, locked] = [users('test   active'), users('test   locked')]
@@ -169,9 +170,23 @@ describe('an exact proof', () => {
   })
 
   test('an action without an effect is not undone', async () => {
-    const { act, ended, heal, log, remaining } = product(state, [locked, locked, users()])
+    const { act, ended, heal, log, remaining } = product(unlocked, [locked, locked, users()])
     expect(await ended(act())).toMatch(/^fail/)
     expect([(await heal()).left, log(), remaining()]).toEqual([[], [], ['uncertain']])
+  })
+
+  test.for([
+    [state, locked, 'showed State of test: locked, which `undo` might delete', '["locked"]'],
+    [{ ...state, count: 1 }, locked, 'State of test: locked', '["locked"]'],
+    [{ field: 'Level', number: 'at least 15' }, 'Level: 1', 'Level: 1', '["1"]'],
+    [{ field: 'Password', equals: 'test' }, 'Password: tulip9931', 'Password', '[…]'],
+  ] as const)('%j does not name what %j has, so nothing is done', async ([keys, before, found, edit]) => {
+    const { act, ended, heal, log, file, remaining } = product(keys, [before, active, users()])
+    const result = await ended(act())
+    expect(result).toMatch(/^unknown/)
+    expect(result).toContain(found)
+    expect(result).toContain(`add \`noneOf: ${edit}\` to \`prove\`. Nothing was done`)
+    expect([(await heal()).left, log(), remaining(), readFileSync(file, 'utf8')]).toEqual([[], [], [], `${before}\n`])
   })
 
   test('a proof of existence protects an account in any state', async () => {
@@ -186,8 +201,12 @@ describe('an exact proof', () => {
       ['Alarms: on', 'Alarms: off', 'Alarms: stuck'],
       'Alarms: stuck, but before the action it showed Alarms: on',
     ],
-    [state, [locked, active, users()], 'but before the action it showed State of test: locked'],
-    [{ json: '$[*]', equals: 'off' }, ['["on","on"]', '["off","off"]', '["on","off"]'], 'but before the action'],
+    [unlocked, [locked, active, users()], 'but before the action it showed State of test: locked'],
+    [
+      { json: '$[*]', equals: 'off', noneOf: 'on' },
+      ['["on","on"]', '["off","off"]', '["on","off"]'],
+      'but before the action',
+    ],
     [{ json: '$[*]', count: 2 }, ['[1]', '[1,2]', '[1,2,3]'], '(3 in all), but before the action'],
   ] as const)('%j: after %j, the change remains', async ([keys, outputs, said]) => {
     const { act, heal, remaining } = product(keys, outputs)
@@ -198,10 +217,9 @@ describe('an exact proof', () => {
 
   test.for([
     [exists, [users(), active, users('other  active')]],
-    [{ json: '$[*]', equals: 'off' }, ['["a","b"]', '["off","off"]', '["b","a"]']],
+    [{ json: '$[*]', equals: 'off', noneOf: ['a', 'b'] }, ['["a","b"]', '["off","off"]', '["b","a"]']],
     [{ json: '$[*]', noneOf: ['test'] }, ['["a","test"]', '["a"]', '["a","b","test"]']],
     [{ json: '$[*]', count: 0 }, ['[1,2,3]', '[]', '[4]']],
-    [{ field: 'Load', number: 'at least 90' }, ['Load: 3', 'Load: 97', 'Load: 11']],
     [{ expect: 'suspended' }, ['Role: active', 'Role: suspended', 'Role: standby']],
   ] as const)('%j: after %j, the change is undone', async ([keys, outputs]) => {
     const { act, heal, log, remaining } = product(keys, outputs)
@@ -217,12 +235,12 @@ describe('an exact proof', () => {
   })
 
   test('a secret is compared, but neither journalled nor shown', async () => {
-    const outputs = ['Password: tulip9931', 'Password: test', 'Password: daisy4410'] as const
-    const { act, heal, files } = product({ field: 'Password', equals: 'test' }, outputs)
+    const outputs = ['Password: none', 'Password: test', 'Password: daisy4410'] as const
+    const { act, heal, files } = product({ field: 'Password', equals: 'test', noneOf: 'none' }, outputs)
     await act()
     const { left } = await heal()
     expect(left[0]).toContain('but before the action')
-    expect(left[0] + readFileSync(files.journal.path, 'utf8')).not.toMatch(/tulip|daisy/)
+    expect(left[0] + readFileSync(files.journal.path, 'utf8')).not.toContain('daisy')
   })
 
   test('a journal without the earlier reading takes any no', async () => {
@@ -251,6 +269,7 @@ describe('on a console', () => {
     return { ...lab({ access }), received: appliance.received }
   }
 
+  const unmade = { clientCommand: 'false' }
   const proven = { on: 'a', undo: 'user delete monitor', prove: { command: 'user list', expect: 'monitor' }, within }
 
   test.for([
@@ -289,7 +308,7 @@ describe('on a console', () => {
     const { t, ended, heal, remaining, received } = await gateway([], {}, { encoding: 'latin1' }, { onNodes })
     await t.read({ clientCommand: 'echo Łukasz' }, { name: 'old' })
     const place = typeof action === 'string' && { on: 'a' }
-    expect(await ended(t.run(action, { ...place, undo: { ...undo, expect: 'OK' } }))).toContain(
+    expect(await ended(t.run(action, { ...place, undo, prove: unmade }))).toContain(
       `nothing was done, because \`${key}\` cannot be typed on a`,
     )
     expect([(await heal()).left, remaining(), received]).toEqual([[], [], []])
@@ -298,8 +317,8 @@ describe('on a console', () => {
   test('nothing is changed if an answer of `undo` has a value with special characters', async () => {
     const { t, ended, received } = await gateway([])
     await t.read({ clientCommand: 'echo "Lab (old)"' }, { name: 'old' })
-    const undo = { command: 'rename', answers: { Name: '$HAYWIRE_VALUE_OLD' }, expect: 'OK' }
-    expect(await ended(t.run('user add monitor', { on: 'a', undo }))).toContain('`undo` could not run')
+    const undo = { command: 'rename', answers: { Name: '$HAYWIRE_VALUE_OLD' } }
+    expect(await ended(t.run('user add monitor', { on: 'a', undo, prove: unmade }))).toContain('`undo` could not run')
     expect(received).toEqual([])
   })
 
@@ -321,17 +340,12 @@ describe('on a console', () => {
     expect(received).toContain('exit')
   })
 
-  test('without a proof, an undo is marked as unproven, and a skipped one as withheld', async () => {
-    const { t, ended, heal, events } = await gateway([], { 'alarms off': 'Done\nAlarms that are already raised stay' })
-    const undo = { command: 'user delete monitor', expect: done }
-    await t.run({ command: 'user add monitor', expect: done }, { on: 'a', undo })
-    expect(await ended(t.run({ command: 'alarms off', expect: 'Done' }, { on: 'a', undo }))).toMatch(/^pass/)
-    expect(events().at(-1)?.change).toMatchObject({ uncertain: true, withheld: true })
-    await heal()
-    expect(events().at(-1)?.title).toBe('Undone afterwards, unproven: on a: user delete monitor')
-    expect(unprovenUndosIn(events())[0]).toBe(
-      'the undo of "user add monitor" is unproven, because the step has no proof',
+  test('an undo without a proof is refused', async () => {
+    const { t, received } = await gateway(['monitor'])
+    await expect(t.run('user add monitor', { ...proven, prove: undefined, within: undefined })).rejects.toThrow(
+      '`undo` needs `prove`',
     )
+    expect(received).toEqual([])
   })
 })
 

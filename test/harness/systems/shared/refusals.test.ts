@@ -1,7 +1,6 @@
-// An action's expected text does not count beside a refusal, and its undo needs a change of its own.
+// An action's expected text does not count beside a refusal.
 import { expect, test } from 'vitest'
 import { unlessRefused } from '../../../../harness/systems/shared/source-steps/refusals.ts'
-import { hasMadeChange } from '../../../../harness/systems/shared/source-steps/undo.ts'
 
 const passed = (text: string) => ({ answer: true, shown: text, value: text, output: { text, lacksExitCode: true } })
 
@@ -21,15 +20,4 @@ test.for<[string, string, true | null, object?]>([
   ['Alarms on\nPeer Failed', 'Alarms on', true, { command: 'alarms on\nshow ha' }],
 ])('%j, expect %j: %s', ([text, words, answer, keys]) => {
   expect(unlessRefused(passed(text), { command: 'apply', expect: [words], ...keys }, {}).answer).toBe(answer)
-})
-
-test.for<[string, string, boolean]>([
-  ['user add bob', 'User bob exists, updated', false],
-  ['create pool web', 'Replacing the existing pool', false],
-  ['alarms off', 'No changes to commit.', false],
-  ['rule add 7', 'Added. Existing sessions are kept', true],
-  ['user add bob', 'User bob now exists', true],
-  ['set motd test', 'Replacing the existing text', true],
-])('whether %j has made its change after %j: %s', ([command, text, isMade]) => {
-  expect(hasMadeChange({ command }, { ...passed(text), where: '', place: {} })).toBe(isMade)
 })

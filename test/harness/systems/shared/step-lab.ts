@@ -44,6 +44,8 @@ export function lab({
   const cluster = new Cluster(target, access, {})
   const kinds = { 'step-change': stepChangeKind(async () => (recovers ? { primary: 'n2', wasUnhealthy } : undefined)) }
   const events = () => readHistory(join(files.folder, 'history.jsonl')).filter(event => event.type === 'step')
+  const t = story.sourceSteps({ cluster, primary: async () => cluster.node('n1') })
+  let made = 0
   return {
     access,
     files,
@@ -51,9 +53,15 @@ export function lab({
     story,
     steps,
     interrupt,
-    t: story.sourceSteps({ cluster, primary: async () => cluster.node('n1') }),
+    t,
     logs: (text: string) => `echo ${text} >> ${path}`,
     log: () => (existsSync(path) ? readFileSync(path, 'utf8').trim().split('\n') : []),
+    /** Runs a command that makes a file of its own, which the proof shows and the undo removes. */
+    change(command: string, undo: string, { on, undoOn }: { on?: string[]; undoOn?: string } = {}) {
+      const file = `${path}.${(made += 1)}${undoOn ? '' : '.$HAYWIRE_NODE'}`
+      const undoing = { command: `${undo} && rm ${file}`, ...(undoOn && { on: undoOn }) }
+      return t.run(`touch ${file}; ${command}`, { on, prove: `test -e ${file}`, undo: undoing, within: '1ms' })
+    },
     heal: (by = 'guardian') => healRun({ ...files, access, kinds, by }),
     events,
     /** The outcome of a step, and what it has observed. */

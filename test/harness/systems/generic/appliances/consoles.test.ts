@@ -137,18 +137,45 @@ test("a standby's role does not prove its stop", async () => {
 })
 
 test.for([
-  ['open', false],
-  ['blocked', true],
-] as const)('after a refused fault that leaves the port %s, its undo runs: %s', async ([state, isUndone]) => {
-  using a = await startAppliance(line => ({ add: 'Error: the name is in use', delete: '' })[line] ?? `port ${state}`)
+  ['Error: ACL 100 is in use', 'open', false],
+  ['ACL 100 wird bereits verwendet', 'open', false],
+  ['Error: ACL 100 is in use', 'blocked', true],
+  ['Error: ACL 100 is in use', 'half blocked', true],
+] as const)('after %j, a fault leaves the port %s, and its undo runs: %s', async ([message, state, isUndone]) => {
+  const replies: Record<string, string> = { 'acl add 100': message, 'acl apply 100': '', 'acl delete 100': '' }
+  using a = await startAppliance(line => replies[line] ?? `Port: ${state}`)
   await using access = accessWith([consoleOf(a)])
-  const [prove, proveUndone] = ['blocked', 'open'].map(text => ({ command: 'show', expect: [text], timeout: '9s' }))
-  const commands = { inject: { command: 'add', timeout: '9s' }, undo: { command: 'delete', timeout: '9s' } }
-  const fault = { commands: { ...commands, prove, proveUndone }, timeoutMs: 200 } as CustomFault
-  const aimed = { fault, node: 'a', context: onA(access) }
-  await expect(injectUnarmed(aimed)).rejects.toThrow('is in use')
-  await healUnarmed(aimed)
-  expect(a.received.includes('delete')).toBe(isUndone)
+  const [prove, proveUndone] = ['blocked', 'open'].map(equals => ({
+    command: 'show',
+    field: ['Port'],
+    equals,
+    timeout: '9s',
+  }))
+  const inject = { command: 'acl add 100\nacl apply 100', timeout: '9s' }
+  const commands = { inject, undo: { command: 'acl delete 100', timeout: '9s' }, prove, proveUndone }
+  const context = { ...onA(access), unproven: 'failed' }
+  const aimed = { fault: { commands, timeoutMs: 200 } as CustomFault, node: 'a', context }
+  await Promise.allSettled([injectUnarmed(aimed)])
+  expect([await healUnarmed(aimed), a.received.includes('acl delete 100')]).toEqual(
+    isUndone ? [undefined, true] : ['not needed', false],
+  )
+})
+
+test.for([
+  [{}, 'showed Action: permit, which `undo` might delete. If `undo` restores that value, add `noneOf: ["permit"]`'],
+  [{ noneOf: ['permit'] }, 'ready'],
+] as const)('a fault whose proof, with %j, finds a rule that is already there: %s', async ([keys, said]) => {
+  using a = await startAppliance(() => 'Action: permit')
+  await using access = accessWith([consoleOf(a)])
+  const prove = { command: 'show acl 100', field: ['Action'], equals: 'deny', ...keys }
+  const commands = {
+    inject: { command: 'add' },
+    undo: { command: 'delete' },
+    prove,
+    proveUndone: { ...prove, negated: true },
+  }
+  const fault = { commands, timeoutMs: 9000 } as CustomFault
+  expect((await whyNotReady(fault, 'a', onA(access))) ?? 'ready').toContain(said)
 })
 
 test('a missing text does not prove a fault, because an error message lacks it too', () => {

@@ -101,7 +101,10 @@ test('a returning node that overwrites the change fails', async () => {
 })
 
 test.each([
-  [{ make: ':' }, /^unknown: `inSync.licence.change.do` exited 0, but changed the item on no node$/],
+  [
+    { make: ':', undo: 'echo 0 > n2' },
+    /^unknown: `inSync.licence.change.do` exited 0, but changed the item on no node$/,
+  ],
   [{ make: 'echo 51 > n2; exit 3' }, /inconclusive: `inSync.licence.change.do` on n2 exited with 3/],
   [{ make: 'exit 9', undo: 'echo 0 > n2' }, /inconclusive: `inSync.licence.change.do` on n2 exited with 9/],
   [{ undo: 'if' }, /not injected: `inSync.licence.change.undo` on n2 exited with 2/],

@@ -28,6 +28,7 @@ test('a switchover may be a single command, in any letter case, and is not among
 
 describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
   const signal = new AbortController().signal
+  const moving = `do: 'echo $HAYWIRE_CANDIDATE_ADDRESS | tee /run/standby /run/moved', undo: mv /run/moved /run/cleared`
 
   test('a fault gets the name of its node, and is undone', async () => {
     const target = read(maintenance)
@@ -39,14 +40,17 @@ describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
   })
 
   test('a switchover gets its candidate, and its undo runs even after a reboot has disarmed it', async () => {
-    const target = read(
-      `switchover: { do: 'echo $HAYWIRE_CANDIDATE_ADDRESS > /run/standby', undo: touch /run/cleared }`,
-    )
+    const target = read(`switchover: { ${moving}, proveUndone: test ! -e /run/moved }`)
     const node = await sandbox(target)
     const lease = await inject(node.access, customKind, switchover('n1', 'n1', { target }))
     expect(await node.sh('cat /run/standby; rm /run/haywire-*')).toBe('127.0.0.1')
     await lease.heal()
     expect(await node.sh('ls /run/cleared')).toBe('/run/cleared')
+  })
+
+  test('the undo of a switchover needs its own proof', async () => {
+    const { access } = await sandbox(read(`switchover: { ${moving} }`))
+    await expect(tryFault('switchover', access as never, signal)).rejects.toThrow('Add `proveUndone`')
   })
 
   test('target check runs neither `do` nor `undo`, and finds a proof that cannot fail', async () => {

@@ -1,8 +1,8 @@
 // Keeps what an exact proof has read before the action, so that any process can tell whether it reads the same again.
 import { randomUUID, scryptSync } from 'node:crypto'
-import type { SourceResult } from '../../../source.ts'
-import type { Source } from '../../../sources/keys.ts'
-import { inOneLine } from '../../../text/words.ts'
+import type { SourceResult } from '../source.ts'
+import type { Source } from '../target/keys/source.ts'
+import { inOneLine } from '../text/words.ts'
 
 /** It goes into the journal, and a value may be a password. */
 export interface Baseline {
@@ -15,7 +15,12 @@ export interface Baseline {
 /** `result` has said no. */
 export function baselineOf(source: Source, result: SourceResult, salt: string = randomUUID()): Baseline {
   const digest = scryptSync(JSON.stringify(gistOf(source, result)), salt, 16).toString('hex')
-  return { salt, digest, said: (result.problem ?? '').replace(/, expected .*/s, '') }
+  return { salt, digest, said: sayFound(result) }
+}
+
+/** What an exact read that says no has found. It completes the sentence `node-1 …`, without secrets. */
+export function sayFound({ problem = '' }: SourceResult): string {
+  return problem.replace(/, expected .*/s, '')
 }
 
 /** Names both readings if this no is another one than that before the action. */

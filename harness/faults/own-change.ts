@@ -1,0 +1,65 @@
+// The rule for a user's undo, of a step and of a fault: it runs only if its proof has changed since the action.
+import type { SourceResult } from '../source.ts'
+import type { Source } from '../target/keys/source.ts'
+import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
+import { holdsFor } from '../values/compare.ts'
+import { hasSelector } from '../values/exact-read.ts'
+import { withValuesOf } from '../values/select.ts'
+import { sayFound } from './baseline.ts'
+
+/** A proof could be read before the action, so one that stays `unreadable` has changed too. */
+export type Reading = 'as before' | 'changed' | 'unreadable'
+
+interface Waiting {
+  /** how long the proof may lag */
+  lagMs: number
+  signal: AbortSignal
+}
+
+/**
+ * Why an undo could destroy something, although its proof says no before the action. A proof of "the account is active"
+ * says no for the user's locked account too, so the proof must name each value that is already there. The result
+ * completes the sentence `node-1 …`.
+ */
+export function whyNotOwn(proof: Source, no: SourceResult, variables: Record<string, string>): string | undefined {
+  const { values = [], mismatches = [] } = no.exact ?? {}
+  const { noneOf = [], count } = withValuesOf(variables, proof)
+  const unnamed = (mismatches.length > 0 || count !== undefined ? mismatches : values).filter(
+    value => (hasSelector(proof) || value.text.trim() !== '') && holdsFor(value, { noneOf }, {}) !== false,
+  )
+  if (unnamed.length === 0) return undefined
+  const found = sayFound(no)
+  // That sentence has no secrets.
+  const texts = new Set(unnamed.map(({ text }) => (found.includes(text.trim()) ? JSON.stringify(text.trim()) : '…')))
+  return (
+    `${found}, which \`undo\` might delete. If \`undo\` restores that value, ` +
+    `add \`noneOf: [${[...texts].join(', ')}]\` to \`prove\``
+  )
+}
+
+/** The reading that decides about an undo, which must not run after `as before`. `read` must not reject. */
+export function readBeforeUndo<Result extends { reading: Reading }>(
+  read: () => Promise<Result>,
+  { mayYetChange, ...waiting }: Waiting & { mayYetChange: boolean },
+): Promise<Result> {
+  return readUntil(({ reading }) => reading === 'changed' || (reading === 'as before' && !mayYetChange), read, waiting)
+}
+
+/** Reads a proof until its result is final, and returns the last one. `read` must not reject. */
+export async function readUntil<Result>(
+  isFinal: (result: Result) => boolean,
+  read: () => Promise<Result>,
+  { lagMs, signal }: Waiting,
+): Promise<Result> {
+  let last: Result | undefined
+  const look = async (): Promise<PollResult<Result>> => {
+    last = await read()
+    return { value: last, satisfied: isFinal(last), observed: 'it was read' }
+  }
+  // Each reading has its own timeout.
+  const options = { within: `${lagMs}ms`, pollWithin: '24h', every: '500ms', signal } as const
+  return eventually('the proof', look, options).then(
+    ({ value }) => value,
+    (error: unknown) => (error instanceof NotObserved && last ? last : Promise.reject(error)),
+  )
+}
