@@ -13,7 +13,7 @@ import {
   type Target,
   type TargetNode,
 } from './target/target.ts'
-import { asAction } from './running-actions.ts'
+import { asAction, withActionTimeout } from './running-actions.ts'
 import type { Purpose } from './source-result.ts'
 import { readSecret } from './host/read-secret.ts'
 import { withSecretRead } from './host/kubernetes-secrets.ts'
@@ -31,6 +31,8 @@ interface RunOptions extends Pick<Purpose, 'lease'> {
   access: Access
   signal: AbortSignal
   limitMs?: number
+  /** it goes on at its timeout, because ending it halfway could damage the node */
+  mustFinish?: true
 }
 
 /**
@@ -41,7 +43,7 @@ export async function runFor(
   node: string,
   called: string,
   command: OwnCommand,
-  { access, signal, limitMs = actionLimitMs, lease }: RunOptions,
+  { access, signal, limitMs = actionLimitMs, lease, mustFinish }: RunOptions,
 ): Promise<string> {
   const known = nodeOf(access.target, node)
   if (typeof command !== 'string') {
@@ -56,7 +58,9 @@ export async function runFor(
     const { rest, where } = failedLineIn(ended.printed)
     throw new Error(`\`${called}\` for ${node}${where}: ${withoutSecrets(sayEnded({ ...ended, printed: rest }))}`)
   }
-  const run = asAction(`sh -c ${quote(stoppingAtFailure(command, { namesLine: true }))}`, lease)
+  const script = stoppingAtFailure(command, { namesLine: true })
+  const limited = mustFinish ? `sh -c ${quote(script)}` : withActionTimeout(script, Math.ceil(limitMs / 1000))
+  const run = asAction(limited, lease)
   const { code, stdout } = await userShellOn(access, node).run(
     `said=$(mktemp -d); ${run} </dev/null >"$said/out" 2>"$said/errors"; code=$?
 [ $code = 0 ] || cat "$said/errors" >>"$said/out"

@@ -7,13 +7,16 @@ export function isUnanswered(error: unknown): boolean {
   return error instanceof AccessError && ['broken', 'timeout'].includes(error.kind)
 }
 
+const runAction = 'set -- "$HAYWIRE_ACTION"; unset HAYWIRE_ACTION; eval "set --; $1"; exit'
+
 /**
  * While the shell command runs, a process has the fault's `lease` among its arguments. The command is not among them,
  * because a `pkill -f` in it would kill that process.
  */
 export function asAction(command: string, lease: string | undefined): string {
-  const run = 'set -- "$HAYWIRE_ACTION"; unset HAYWIRE_ACTION; eval "$1"; exit'
-  return lease ? `HAYWIRE_ACTION=${quote(command)} sh -c ${quote(run)} haywire-action-${lease}` : `{ ${command}\n}`
+  return lease
+    ? `HAYWIRE_ACTION=${quote(command)} sh -c ${quote(runAction)} haywire-action-${lease}`
+    : `{ ${command}\n}`
 }
 
 /**
@@ -21,11 +24,13 @@ export function asAction(command: string, lease: string | undefined): string {
  * have started the user's service, so it gets no SIGKILL. The script waits for the processes that go on instead.
  */
 export function withActionTimeout(command: string, limitS: number): string {
-  const timeout = `$(command -v setsid) $(command -v timeout >/dev/null && echo timeout ${limitS})`
   // BusyBox's `timeout` exits 143. A session also holds the groups of any `timeout` in the command. In a container, a
-  // zombie may stay forever.
+  // zombie may stay forever. For HAYWIRE_TIMEOUT, see `timeoutWithoutOrphans`.
   return `began=$(date +%s)
-{ session=$(sh -c 'echo $$; exec "$@" >&3 3>&-' sh ${timeout} sh -c ${quote(command)}); code=$?; } 3>&1
+set -- $(command -v setsid) $(command -v timeout >/dev/null && echo timeout ${limitS})
+[ -z "\${HAYWIRE_TIMEOUT-}" ] || set -- sh -c "$HAYWIRE_TIMEOUT" sh TERM ${limitS}
+{ session=$(HAYWIRE_ACTION=${quote(command)} sh -c 'echo $$; exec "$@" >&3 3>&-' sh "$@" sh -c ${quote(runAction)})
+code=$?; } 3>&1
 [ $code != 143 ] || [ $(($(date +%s) - began)) -lt ${Math.floor(limitS)} ] || code=${timedOut}
 while [ $code = ${timedOut} ] && grep -qsE "[)] [^Z] [0-9]+ [0-9]+ $session " /proc/[0-9]*/stat; do sleep 0.2; done
 (exit $code)`

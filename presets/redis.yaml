@@ -73,9 +73,13 @@ onNodes:
         seconds=$1 host=${2#\[} number=$3
         shift 3
         [ -z "$password" ] || export REDISCLI_AUTH="$password"
-        exec ${seconds:+timeout $seconds} "$product-cli" -h "${host%]}" -p "$number" \
+        set -- "$product-cli" -h "${host%]}" -p "$number" \
           ${REDIS_USERNAME:+--user "$REDIS_USERNAME"} ${REDIS_TLS_CA_FILE:+--tls --cacert "$REDIS_TLS_CA_FILE"} \
           ${REDIS_TLS_CERT_FILE:+--cert "$REDIS_TLS_CERT_FILE" --key "$REDIS_TLS_KEY_FILE"} "$@"
+        [ -n "$seconds" ] || exec "$@"
+        # A pod without a sidecar has this script, because each call of BusyBox's timeout would leave a zombie there.
+        [ -z "$HAYWIRE_TIMEOUT" ] || exec sh -c "$HAYWIRE_TIMEOUT" sh KILL "$seconds" "$@"
+        exec timeout "$seconds" "$@"
       }
 
       on_node() {

@@ -43,7 +43,7 @@ interface RunHereOptions extends CommandLimits {
   env: NodeJS.ProcessEnv
   folder: string
   isClient?: boolean
-  /** If Haywire dies, a client is killed at once, but an action such as a `do` step may finish. */
+  /** Unlike other clients, an action such as a `do` step may leave a daemon, and may finish if Haywire dies. */
   isAction?: boolean | undefined
 }
 
@@ -63,7 +63,9 @@ async function spawnHere(
 ): Promise<CommandExit> {
   const group = startGroup(['sh', '-c', command], { env, folder, isClient, keepsInput: limits.pipes !== undefined })
   const { child } = group
-  killIfOrphaned(child, isClient && !isAction ? 0 : limits.limitMs)
+  const mayLeaveDaemon = !isClient || isAction
+  killIfOrphaned(child, mayLeaveDaemon ? limits.limitMs : 0)
+  if (!mayLeaveDaemon) child.once('exit', () => group.kill())
   const write = (input: Buffer): void => void child.stdin?.write(input)
   return untilExit(
     { events: child, stdout: child.stdout, stderr: child.stderr, write, kill: () => group.end() },

@@ -8,6 +8,8 @@ import { withoutProxies } from './proxies.ts'
 export interface ProcessGroup {
   child: ChildProcessByStdio<Writable | null, Readable, Readable>
   /** Kills the entire group. */
+  kill(): void
+  /** Also discards the output that has not been read. */
   end(): void
 }
 
@@ -36,15 +38,19 @@ export function startGroup(
   // The program may exit without reading it.
   child.stdin?.on('error', () => undefined)
   if (!keepsInput) child.stdin?.end(stdin)
+  const kill = (): void => {
+    try {
+      if (child.pid) process.kill(-child.pid, 'SIGKILL')
+    } catch (error) {
+      // All of them have exited already, or the rest runs under sudo.
+      if (!['ESRCH', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
+    }
+  }
   return {
     child,
+    kill,
     end() {
-      try {
-        if (child.pid) process.kill(-child.pid, 'SIGKILL')
-      } catch (error) {
-        // ESRCH means that all of them have exited already.
-        if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
-      }
+      kill()
       // A daemon that the program left behind may hold the pipes open.
       child.stdout.destroy()
       child.stderr.destroy()

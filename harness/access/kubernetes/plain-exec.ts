@@ -11,6 +11,7 @@ import type { Channel, Transport } from '../transport.ts'
 import { asAccessError } from '../session-transport.ts'
 import { execFailure } from './exec-session.ts'
 import { followPod } from './follow-pod.ts'
+import { timeoutWithoutOrphans } from './timeout-without-orphans.ts'
 
 /**
  * The command is the first line of the input, because audit logs record the arguments. The first byte of the output
@@ -60,7 +61,8 @@ export class PlainExecTransport implements Transport {
     const child = spawnKubectl(access, execWords({ pod: pod.name, container: pod.container }, ['sh', '-c', script]))
     over.signal.addEventListener('abort', () => child.kill('SIGKILL'))
     const check = healthCheckOf(pod)?.replace(/^in-container /, '')
-    child.stdin.write(`${exporting({ haywire_command: command, ...(check && { HAYWIRE_HEALTH_CHECK: check }) })}\n`)
+    const variables = { haywire_command: command, HAYWIRE_TIMEOUT: timeoutWithoutOrphans }
+    child.stdin.write(`${exporting({ ...variables, ...(check && { HAYWIRE_HEALTH_CHECK: check }) })}\n`)
 
     const streams = new Duplex({
       emitClose: false,

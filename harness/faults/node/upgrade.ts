@@ -110,7 +110,7 @@ export async function install(
       `sh -c ${quote(`${stoppingAtFailure(text, { namesLine: true })}\nexit $?`)} haywire-upgrade-${context.lease}`,
   )
   try {
-    await runFor(node, `upgrade.${called}`, findable, { ...context, limitMs: upgradeLimitMs })
+    await runFor(node, `upgrade.${called}`, findable, { ...context, limitMs: upgradeLimitMs, mustFinish: true })
   } catch (error) {
     if (!(error instanceof AccessError) || error.kind !== 'broken') throw error
     // The node is rebooting into its new version, which closed the connection.

@@ -33,9 +33,9 @@ async function killed(program, names) {
   return { folder, pids, running, dead }
 }
 
-test('a hanging client dies with Haywire, but an action and the helper of a finished client do not', async () => {
+test('a hanging client dies with Haywire, but neither an action nor the daemon of a finished one does', async () => {
   const { pids, running } = await killed(
-    `await run("${child('helper')}")
+    `await run("${child('helper')}", true)
     await Promise.all([run("${child('client')}; wait"), run("${child('action')}; wait", true)])`,
     ['helper', 'client', 'action'],
   )

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { AccessError } from '../../../harness/access.ts'
 import { powerOffKind } from '../../../harness/faults/node/power-off.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
+import { runFor } from '../../../harness/own-commands.ts'
 import { withActionTimeout } from '../../../harness/running-actions.ts'
 import { withSources } from '../../../harness/sources/with-sources.ts'
 import { stopNode, stopNodeKind } from '../../../harness/systems/generic/faults/stop-node.ts'
@@ -95,6 +96,14 @@ test.each([
   const { code, stdout } = await localShell.run(`PATH=${folder}:$PATH; { ${script}; } >${folder}/out; code=$?
 cat ${folder}/out; exit $code`)
   expect({ code, stdout }).toEqual({ code: 124, stdout: 'late\n' })
+})
+
+test('a plain command that hangs ends at its timeout', async () => {
+  const pid = join(temporaryFolder(), 'pid')
+  const access = new MemoryCluster({ root: localShell, target: { ...memoryTarget, onNodes: {} } })
+  const options = { access, signal: untilEnd(), limitMs: 1000 }
+  await expect(runFor(node, 'stop', `echo $$ >${pid}; sleep 100`, options)).rejects.toThrow()
+  await until(() => !existsSync(`/proc/${readFileSync(pid, 'utf8').trim()}/cwd`))
 })
 
 test('the undo of a change waits for its `do`', async () => {

@@ -28,11 +28,14 @@ KEPT_BYTES = 2000
 ENDLESS_BYTES = 1 << 24
 KEPT_SAMPLES = 20000
 TIMED_OUT, NOT_RUN = 124, 125
+PR_SET_CHILD_SUBREAPER = 36
 
 MARK = '%x' % struct.unpack('Q', os.urandom(8))
 # The command is on no command line, where `pgrep -f` would find it. `times` prints the CPU time of all children.
 LOOP = 'while read -r _; do (eval "$HAYWIRE_COMMAND") </dev/null; echo "%s $?"; times; done' % MARK
 ENDED = re.compile(MARK + r' (\d+)\n.*?s\n(\d+)m([\d.,]+)s (\d+)m([\d.,]+)s\n', re.S)
+# The sampler's end holds this, so that no further shell starts.
+starting = threading.RLock()
 
 
 def now():
@@ -58,6 +61,37 @@ def in_own_session():
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
 
 
+def adopt_orphans():
+    """A container's main process would get them, and PostgreSQL takes one that was killed for a crashed backend."""
+    try:
+        import ctypes
+
+        ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+    except ImportError:
+        pass
+
+
+def kill_session(leader, spared=None):
+    """Whether it had other processes than the spared one."""
+    found = False
+    for pid in [int(name) for name in os.listdir('/proc') if name.isdigit()]:
+        try:
+            if pid != spared and os.getsid(pid) == leader:
+                os.kill(pid, signal.SIGKILL)
+                found = True
+        except EnvironmentError:
+            pass
+    return found
+
+
+def reap():
+    try:
+        while os.waitpid(-1, os.WNOHANG)[0]:
+            pass
+    except EnvironmentError:
+        pass
+
+
 class Command(object):
     """One shell runs it again and again, so that a sample costs no more than the command."""
 
@@ -73,21 +107,24 @@ class Command(object):
             code, cpu_s = self.wait(printed, now() + timeout_s)
         except EnvironmentError as error:
             code, cpu_s, printed['stderr'] = NOT_RUN, None, printed['stderr'] or str(error)
-        if cpu_s is None:
+        # What it has left in the background may start further processes, so their shell ends with them.
+        if cpu_s is None or (self.shell and kill_session(self.shell.pid, spared=self.shell.pid)):
             self.kill()
+        reap()
         return dict({name: text[-KEPT_BYTES:] for name, text in printed.items()}, code=code), cpu_s or 0.0
 
     def wait(self, printed, deadline):
         if self.shell is None:
-            self.shell = subprocess.Popen(
-                ['sh', '-c', LOOP],
-                stdin=subprocess.PIPE,
-                stdout=subprocess.PIPE,
-                stderr=subprocess.PIPE,
-                env=self.environment,
-                close_fds=True,
-                preexec_fn=in_own_session,
-            )
+            with starting:
+                self.shell = subprocess.Popen(
+                    ['sh', '-c', LOOP],
+                    stdin=subprocess.PIPE,
+                    stdout=subprocess.PIPE,
+                    stderr=subprocess.PIPE,
+                    env=self.environment,
+                    close_fds=True,
+                    preexec_fn=in_own_session,
+                )
             self.shell_cpu_s = 0.0
         assert self.shell.stdin
         os.write(self.shell.stdin.fileno(), b'\n')
@@ -115,8 +152,9 @@ class Command(object):
         shell, self.shell = self.shell, None
         if shell is None:
             return
-        if shell.poll() is None:
-            os.killpg(shell.pid, signal.SIGKILL)
+        # A process may start another one while the session is listed.
+        for _ in range(2):
+            kill_session(shell.pid)
         for pipe in filter(None, [shell.stdin, shell.stdout, shell.stderr]):
             pipe.close()
         shell.wait()
@@ -284,9 +322,13 @@ class Sampler(object):
             os.write(self.ring, b'.')
 
     def end(self, *_):
-        for shell in [command.shell for probe in self.probes.values() for command in probe.commands]:
-            if shell and shell.poll() is None:
-                os.killpg(shell.pid, signal.SIGKILL)
+        commands = [command for probe in self.probes.values() for command in probe.commands]
+        deadline = now() + SILENCE_S
+        starting.acquire()
+        leaders = [command.shell.pid for command in commands if command.shell]
+        while sum(kill_session(leader) for leader in leaders) and now() < deadline:
+            time.sleep(0.01)
+            reap()
         os._exit(0)
 
 
@@ -307,6 +349,7 @@ def start(address, options):
     nothing = os.open(os.devnull, os.O_RDWR)
     for descriptor in (0, 1, 2):
         os.dup2(nothing, descriptor)
+    adopt_orphans()
     sampler = Sampler(options)
     signal.signal(signal.SIGTERM, sampler.end)
     try:

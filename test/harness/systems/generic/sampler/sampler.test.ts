@@ -63,6 +63,13 @@ test('a health check that hangs does not delay the role, and both end with the r
   await until(() => (linesIn(pids)[0] ?? '').split(' ').every(pid => !existsSync(`/proc/${pid}/cwd`)))
 })
 
+test('what a command leaves in the background ends with each sample', async () => {
+  const pids = join(temporaryFolder(), 'pids')
+  watched(accessWith({ holds: `trap '' TERM; sleep 100 >/dev/null 2>&1 & echo $! >>${pids}` }, python))
+  await until(() => linesIn(pids).length > 2)
+  expect(existsSync(`/proc/${linesIn(pids)[0]}/cwd`)).toBe(false)
+})
+
 test.each(['a partition', 'a power loss'])('the roles from before the end of %s arrive, each once', async fault => {
   const [runs = '', record = ''] = ['runs', 'record'].map(name => join(temporaryFolder(), name))
   if (fault === 'a power loss') writeFileSync(record, '')
