@@ -18,7 +18,13 @@ import type { Sampling } from './sampling.ts'
 
 type Recorder = Pick<Sampling, 'clock' | 'emit'>
 
-/** How long each request waits for replies. A switch may shut a port down at 15 ARP frames per second. */
+/** The listeners of one machine take turns to send a frame. */
+interface Turn {
+  place: number
+  of: number
+}
+
+/** How long each request waits for replies. */
 const waitMs = 250
 /** The request is repeated while nobody answers, or two nodes do: that may be a handover. */
 const mostRequests = 8
@@ -33,6 +39,7 @@ export async function listenForArp(
   { name, host, via }: Endpoint,
   nodes: readonly TargetNode[],
   recorder: Recorder,
+  turn: Turn = { place: 0, of: 1 },
 ): Promise<ArpListener | undefined> {
   const decline = (error: string): undefined => {
     recordFailure(recorder, name, error)
@@ -52,7 +59,7 @@ export async function listenForArp(
   )
   if (neighbours.length === 0) return decline('no node has an address on its network')
   const listener = new ArpListener(
-    { name, address, own: card.address, nodes: Object.fromEntries(neighbours) },
+    { name, address, own: card.address, nodes: Object.fromEntries(neighbours), turn },
     recorder,
   )
   await listener.ask()
@@ -79,7 +86,7 @@ export class ArpListener {
   #asking: Promise<void> | undefined
   #done = (): void => undefined
 
-  constructor(options: { name: string; address: string; own: string; nodes: object }, recorder: Recorder) {
+  constructor(options: { name: string; address: string; own: string; nodes: object; turn: Turn }, recorder: Recorder) {
     this.#name = options.name
     this.#recorder = recorder
     const code = scriptOnNode(script)
@@ -119,8 +126,10 @@ export class ArpListener {
     await this.#tell('ask-nodes')
     for (let sent = 0; sent < mostRequests && this.#group.child.exitCode === null; sent++) {
       this.#answers.clear()
-      this.#askedAt = now(this.#recorder.clock)
+      // The request waits for its turn.
+      this.#askedAt = Infinity
       await this.#tell('ask')
+      this.#askedAt = now(this.#recorder.clock)
       await pause(waitMs)
       await this.#tell()
       if (this.#answers.size > 0 && new Set(this.#answers.values().filter(Boolean)).size < 2) break

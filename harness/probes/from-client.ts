@@ -30,8 +30,11 @@ export function watchFromClient(access: Access, endpoints: Endpoint[], sampling:
     nodes.flatMap(({ name, addresses }) => (addresses.public ? [[addresses.public, name]] : [])),
   )
   // ARP exists only for IPv4.
-  for (const { name, host } of movingAddressesOf(endpoints).filter(({ host }) => isIPv4(host)))
-    void keepWatching(access, 'owner-watch.py', { name, address: host, own: client.address, nodes: names }, sampling)
+  const vips = movingAddressesOf(endpoints).filter(({ host }) => isIPv4(host))
+  for (const [place, { name, host }] of vips.entries()) {
+    const options = { name, address: host, own: client.address, nodes: names, turn: { place, of: vips.length } }
+    void keepWatching(access, 'owner-watch.py', options, sampling)
+  }
 }
 
 /** The part of an endpoint that the client machine probes: TCP and HTTP. It goes on a command line, so no secrets. */

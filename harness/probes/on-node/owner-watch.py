@@ -6,6 +6,7 @@
 # It comes over SSH and runs until its standard input ends; nothing is kept on this machine.
 # With the option `onRequest` it only listens, and asks once for each line `ask` or `ask-nodes` of its input.
 
+import itertools
 import json
 import os
 import select
@@ -14,10 +15,10 @@ import struct
 import sys
 import time
 
-ASK_NS = 100_000_000
+# A switch may shut a port down at 15 ARP frames a second. So a machine's watchers take turns, with one frame in each.
+TURN_NS = 100_000_000
 UNANSWERED_NS = 1_000_000_000
-ASK_NODES_NS = 5_000_000_000
-PING_NS = 200_000_000
+TURNS_PER_NODE = 8
 PING_LIMIT_NS = 1_000_000_000
 ETH_P_ARP = 0x0806
 ETH_P_IP = 0x0800
@@ -155,8 +156,10 @@ def text(mac):
 
 
 class Watch:
-    def __init__(self, name, own, address, nodes):
+    def __init__(self, name, own, address, nodes, turn):
         self.name, self.own, self.address = name, own, address
+        self.place, self.watchers = turn['place'], turn['of']
+        self.waiting = []  # what to do at the next turns: an address to ask for, or a line `clock ID` to answer
         self.nodes = nodes  # address → name
         self.owners = {}  # MAC → names; a router with proxy ARP answers for several nodes
         self.broadcasts = False  # whether a node's broadcast has come through
@@ -174,44 +177,46 @@ class Watch:
     def run_on_request(self):
         os.set_blocking(0, False)
         self.pings.learn = lambda kind, mac, now: None
-        while self.listen(time.monotonic_ns() + ASK_NODES_NS):
-            pass
+        while self.listen(self.next_turn()):
+            if self.waiting:
+                self.ask(self.waiting.pop(0))
+            self.tell_clock()
 
     def run(self):
         os.set_blocking(0, False)
-        now = time.monotonic_ns()
-        ask, ask_nodes, ping = now, now, now
+        nodes = itertools.cycle(self.nodes)
         # Names first: a claim by a MAC that nobody knows yet tells less.
-        while len(self.owners) < len(self.nodes) and time.monotonic_ns() < now + UNANSWERED_NS:
-            self.ask(*self.nodes)
-            if not self.listen(time.monotonic_ns() + ASK_NS):
+        for turn in itertools.count(-len(self.nodes)):
+            if not self.listen(self.next_turn()):
                 return
-        while True:
+            if turn < 0 or (self.nodes and turn % TURNS_PER_NODE == TURNS_PER_NODE - 1):
+                self.ask(next(nodes))
+                continue
             now = time.monotonic_ns()
-            if now >= ask_nodes:
-                self.ask(*self.nodes)
-                ask_nodes = now + ASK_NODES_NS
-            if now >= ask:
-                if self.asked and now - self.asked >= UNANSWERED_NS:
-                    self.say({'ns': self.asked, 'error': 'unanswered', 'tookMs': round((now - self.asked) / 1e6, 2)})
-                    self.asked = 0
-                if now >= ping:
-                    self.pings.begin(now)
-                    ping = max(ping + PING_NS, now)
-                self.ask(self.address)
-                self.asked = self.asked or now
-                ask = max(ask + ASK_NS, now)
-            if not self.listen(ask):
-                return
-
-    def ask(self, *addresses):
-        for address in addresses:
-            try:
-                self.socket.send(question(self.mac, self.own, address))
-            except OSError as error:
-                # Our own link is down: what cannot be asked is not unanswered.
-                self.say({'ns': time.monotonic_ns(), 'error': f'cannot ask: {os.strerror(error.errno)}'})
+            if self.asked and now - self.asked >= UNANSWERED_NS:
+                self.say({'ns': self.asked, 'error': 'unanswered', 'tookMs': round((now - self.asked) / 1e6, 2)})
                 self.asked = 0
+            if self.watchers > 1 or turn % 2 == 0:
+                self.pings.begin(now)
+            self.ask(self.address)
+            self.asked = self.asked or now
+
+    def next_turn(self):
+        now = time.monotonic_ns()
+        period = self.watchers * TURN_NS
+        return now + period - (now - self.place * TURN_NS) % period
+
+    def ask(self, address):
+        try:
+            self.socket.send(question(self.mac, self.own, address))
+        except OSError as error:
+            # Our own link is down: what cannot be asked is not unanswered.
+            self.say({'ns': time.monotonic_ns(), 'error': f'cannot ask: {os.strerror(error.errno)}'})
+            self.asked = 0
+
+    def tell_clock(self):
+        while self.waiting and self.waiting[0].startswith('clock'):
+            self.say({'ns': time.monotonic_ns(), 'clock': self.waiting.pop(0).partition(' ')[2]})
 
     def listen(self, until):
         """Takes in what comes until then; False when the other side has gone."""
@@ -234,12 +239,8 @@ class Watch:
             return False
         *lines, self.commands = (self.commands + more).split(b'\n')
         for line in lines:
-            if line == b'ask':
-                self.ask(self.address)
-            elif line == b'ask-nodes':
-                self.ask(*self.nodes)
-            else:
-                self.say({'ns': time.monotonic_ns(), 'clock': line.decode().partition(' ')[2]})
+            self.waiting += {b'ask': [self.address], b'ask-nodes': self.nodes}.get(line, [line.decode()])
+        self.tell_clock()
         return True
 
     def hear(self, frame, now):
@@ -272,7 +273,7 @@ class Watch:
 if __name__ == '__main__':
     options = json.loads(sys.argv[1])
     try:
-        watch = Watch(options['name'], options['own'], options['address'], options['nodes'])
+        watch = Watch(options['name'], options['own'], options['address'], options['nodes'], options['turn'])
         if options.get('onRequest'):
             watch.run_on_request()
         else:

@@ -176,3 +176,35 @@ print(frame.hex(), watch.checksum(frame[14:34]), watch.checksum(frame[34:]))`
     '02420a00000502420a0000640800' + '4500001c00004000400126720a0000640a00000c' + '0800e5c412340007 0 0',
   )
 })
+
+/** When each of a machine's watchers sends an ARP frame in 10 s of a made-up clock, if none of three nodes answers. */
+function framesMs(watchers: number, mode: 'run' | 'run_on_request'): number[][] {
+  const program = `import importlib.util, json, sys
+from unittest.mock import MagicMock
+spec = importlib.util.spec_from_file_location('arp_watch', sys.argv[1])
+script = importlib.util.module_from_spec(spec)
+spec.loader.exec_module(script)
+script.socket, script.interface_of, script.time, script.Watch.say = MagicMock(), MagicMock(), MagicMock(), MagicMock()
+def frames(place):
+    watch = script.Watch('vip', '', '', dict.fromkeys('abc'), {'place': place, 'of': ${watchers}})
+    clock, sent = script.time.monotonic_ns, []
+    clock.return_value, watch.waiting = 1, ['a'] * 200
+    def listen(until):
+        clock.return_value = until
+        return until <= 10**10
+    watch.listen, watch.ask = listen, lambda address: sent.append(clock() // 10**6)
+    watch.${mode}()
+    return sent
+print(json.dumps([frames(place) for place in range(${watchers})]))`
+  return JSON.parse(execFileSync('python3', ['-c', program, script], { encoding: 'utf8' })) as number[][]
+}
+
+test.for([
+  [1, 'run'],
+  [2, 'run'],
+  [5, 'run_on_request'],
+] as const)('%i watchers that %s share ten frames a second evenly', ([watchers, mode]) => {
+  const frames = framesMs(watchers, mode)
+  expect(frames.flat().sort((a, b) => a - b)).toEqual(Array.from({ length: 100 }, (_, turn) => 100 * (turn + 1)))
+  expect(frames.map(own => own.length)).toEqual(frames.map(() => 100 / watchers))
+})

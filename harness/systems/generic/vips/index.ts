@@ -25,11 +25,13 @@ function listening(endpoints: Endpoint[], { access, history }: ObserverParts<Gen
   return {
     name: 'ARP on the test host',
     async start() {
-      const started = endpoints.map(endpoint =>
-        listenForArp(endpoint, access.target.nodes, {
-          clock: history.clock,
-          emit: sample => history.append({ type: 'sample', ...sample }),
-        }),
+      const started = endpoints.map((endpoint, place) =>
+        listenForArp(
+          endpoint,
+          access.target.nodes,
+          { clock: history.clock, emit: sample => history.append({ type: 'sample', ...sample }) },
+          { place, of: endpoints.length },
+        ),
       )
       listeners = (await Promise.all(started)).filter(listener => listener !== undefined)
     },
