@@ -13,7 +13,7 @@ export default scenario(
   },
   async t => {
     const shortages = [
-      () => t.primary().then(primary => throttleCpu(primary, 20)),
+      () => t.primary().then(throttleCpu),
       () => t.primary().then(diskTraffic),
       () => t.primary().then(primary => limitMemory(primary, 10)),
     ]

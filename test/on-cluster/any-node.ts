@@ -59,7 +59,7 @@ export function nodeContracts(network: string): OnCluster[] {
       title: 'a fifth of a CPU',
       kind: throttleCpuKind,
       skip: lacksController('cpu'),
-      fault: throttleCpu(node, 20),
+      fault: throttleCpu(node),
       seen: onNode('systemctl show system.slice -p CPUQuotaPerSecUSec | grep -q =200ms'),
     },
     {

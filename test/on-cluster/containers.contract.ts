@@ -125,7 +125,7 @@ for (const { title, kind, fault, seen, skip } of [
     title: 'a fifth of a CPU',
     kind: throttleCpuKind,
     skip: lacksController('cpu'),
-    fault: throttleCpu('node', 20),
+    fault: throttleCpu('node'),
     seen: { on: 'node', by: "cd /proc/1/root/sys/fs/cgroup && grep -qs '^20000' cpu.max cpu/cpu.cfs_quota_us" },
   },
   {

@@ -2,11 +2,13 @@
 import type { Container, CpuLimit } from '../../access.ts'
 import type { FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { asRoot, goneWithPower, unlessOff } from '../on-node.ts'
+import { quotaAboveUse } from './cpu-use.ts'
 import { rootRuns } from '../planned.ts'
 import { hasContainers } from '../../target/target.ts'
 
 interface Throttle {
   percent: number
+  fitsUse?: true
   /** the container's own limit, which healing restores */
   before?: CpuLimit
 }
@@ -25,11 +27,14 @@ export function orByEngine<P extends Throttle>(kind: FaultKind<P>): FaultKind<P>
     async prepare(parameters, node, context) {
       const container = context.access.container?.(node)
       if (!container) return (await kind.prepare?.(parameters, node, context)) ?? parameters
-      const { percent } = parameters
-      const has = Math.min(100, await percentOf(node, context))
+      const needed = parameters.fitsUse
+        ? await quotaAboveUse('root=/proc/1/root/sys/fs/cgroup group=', node, context)
+        : 0
+      const percent = Math.max(parameters.percent, needed)
+      const has = Math.min(parameters.fitsUse ? Infinity : 100, await percentOf(node, context))
       if (!(percent >= 1 && percent < has))
         throw new Error(`${node} can be throttled to at least 1 and less than ${has} % of one CPU, not ${percent}`)
-      return { ...parameters, before: await container.cpuLimit() }
+      return { ...parameters, percent, before: await container.cpuLimit() }
     },
 
     async inject(parameters, node, context) {
@@ -62,7 +67,7 @@ export function orByEngine<P extends Throttle>(kind: FaultKind<P>): FaultKind<P>
 
     plan(parameters, node, target) {
       if (!hasContainers(target) && kind.plan) return kind.plan(parameters, node, target)
-      const limit = `with the container engine: limit the container of ${node} to ${parameters.percent} % of one CPU`
+      const limit = `with the container engine: limit the container of ${node} to ${parameters.fitsUse ? 'at least ' : ''}${parameters.percent} % of one CPU`
       return { do: [limit], proof: [rootRuns(node, readQuota)] }
     },
 

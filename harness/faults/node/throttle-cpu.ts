@@ -6,6 +6,7 @@ import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, whetherArmed } from '../armed-undo.ts'
 import { orByEngine } from './container-cpu.ts'
+import { quotaAboveUse } from './cpu-use.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../on-node.ts'
 import { whyNotThrottle } from './real-time.ts'
 import { storedId } from '../../history/stored-ids.ts'
@@ -26,19 +27,27 @@ const loopS = 1
 interface CpuThrottle {
   /** of one CPU, for all services together */
   percent: number
+  /** `percent` is a minimum, which grows with the CPU that the services use before the fault */
+  fitsUse?: true
 }
 
-/** Throttles the node's services: with `throttleCpu(node, 20)` they share 20 % of one CPU. */
-export function throttleCpu(node: NodeLike, percent: number): Fault<CpuThrottle> {
+/**
+ * Throttles the node's services: with `throttleCpu(node, 20)` they share 20 % of one CPU. Without a percentage, they
+ * get half as much again as they use, and at least 20 %.
+ */
+export function throttleCpu(node: NodeLike, percent?: number): Fault<CpuThrottle> {
   const name = nameOf(node)
   return {
     kind: storedId('fault', 'throttle-cpu'),
     node: name,
-    parameters: { percent },
-    title: message('fault.services-share-of-processor', 'throttle the services of {node} to {share} % of one CPU', {
-      node: name,
-      share: percent,
-    }),
+    parameters: percent === undefined ? { percent: 20, fitsUse: true } : { percent },
+    title:
+      percent === undefined
+        ? message('fault.throttle-cpu', 'throttle the CPU of {node}', { node: name })
+        : message('fault.services-share-of-processor', 'throttle the services of {node} to {share} % of one CPU', {
+            node: name,
+            share: percent,
+          }),
   }
 }
 
@@ -58,8 +67,8 @@ export const throttleCpuKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>({
   examples: [
     {
       name: 'less-processor',
-      says: 'is limited to 20% of a CPU',
-      code: node => `throttleCpu(${node}, 20)`,
+      says: 'has its CPU throttled',
+      code: node => `throttleCpu(${node})`,
       imports: 'throttleCpu',
       since: 1,
       order: 11,
@@ -80,7 +89,8 @@ export const throttleCpuKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>({
       )
     const unsafe = await whyNotThrottle(node, context)
     if (unsafe !== undefined) throw new Error(unsafe)
-    return parameters
+    if (!parameters.fitsUse) return parameters
+    return { percent: Math.max(percent, await quotaAboveUse(findGroup, node, context)) }
   },
 
   async inject({ percent }, node, context) {
@@ -165,12 +175,14 @@ async function quotaOf(node: string, context: Parameters<typeof asRoot>[2]): Pro
   return /^CPUQuotaPerSecUSec=(.*)$/m.exec(said)?.[1] ?? ''
 }
 
+const findGroup = `root=/sys/fs/cgroup group=$(systemctl show ${slice} -p ControlGroup); group=\${group#*=}`
+
 /** As cgroup v2 or v1 has it; `max` and -1 mean none. */
 async function kernelHasQuota(node: string, context: Parameters<typeof asRoot>[2]): Promise<boolean> {
   const said = await asRoot(
     node,
-    `group=$(systemctl show ${slice} -p ControlGroup); group=\${group#*=}
-cat /sys/fs/cgroup$group/cpu.max /sys/fs/cgroup/cpu$group/cpu.cfs_quota_us /sys/fs/cgroup/cpu/${slice}/cpu.cfs_quota_us 2>/dev/null || :`,
+    `${findGroup}
+cat $root$group/cpu.max $root/cpu$group/cpu.cfs_quota_us $root/cpu/${slice}/cpu.cfs_quota_us 2>/dev/null || :`,
     context,
   )
   return /^\d/m.test(said)

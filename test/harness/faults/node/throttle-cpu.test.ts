@@ -25,3 +25,20 @@ test('healing what never took hold leaves the quota of an administrator', async 
   expect(asked).toHaveLength(1)
   expect(asked[0]).not.toContain('set-property')
 })
+
+test.for([
+  [0.25, 20],
+  [1.5, 45],
+])('services that use %d s of CPU in 5 s get %d %', async ([usedS, percent]) => {
+  const answerTo = command =>
+    command.includes('usage_usec')
+      ? `1000\n${1000 + usedS * 1e9}\n`
+      : command.includes('CPUQuotaPerSecUSec')
+        ? 'CPUQuotaPerSecUSec=infinity\n'
+        : ''
+  const access = new MemoryCluster({
+    root: { run: async command => ({ code: 0, stdout: answerTo(command), stderr: '', tookMs: 1 }) },
+  })
+  const { parameters, node } = throttleCpu('primary-node')
+  expect(await throttleCpuKind.prepare(parameters, node, { access, signal: untilEnd() })).toEqual({ percent })
+})
