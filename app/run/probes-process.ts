@@ -17,6 +17,7 @@ import { watchFromHere } from '../../harness/probes/from-here.ts'
 import { UsualAnswers } from '../../harness/probes/usual-answers.ts'
 import { resolveNames } from '../../harness/host/host-names.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
+import { watchClientStalls } from './client-stalls.ts'
 import { ignoreStopSignals } from '../../harness/host/stop-signals.ts'
 
 /** A GUI's logout may take several seconds. After this time the process exits anyway. */
@@ -42,10 +43,12 @@ const { split = [], whole = [] } = Object.groupBy(systemOf(context.target).doors
   endpoint.http?.secure && !endpoint.via && endpoint.everyMs <= shortIntervalMs ? 'split' : 'whole',
 )
 if (split.length > 0) threads.push(runThread('https-probes', { contextPath, endpoints: split }))
+const nodeStalls = watchNodeStalls(context.target)
+const clientStalls = watchClientStalls(context.target, crowd)
 const watching = watchFromHere({
   doors: [...whole, ...split.map(({ http: _, ...connections }) => connections)],
   crowd,
-  nodeStalls: watchNodeStalls(context.target),
+  nodeStalls: () => ({ ...nodeStalls(), ...clientStalls() }),
   usual: new UsualAnswers(context.historyPath, stop.signal),
   clock: clockOf(context),
   emit: samples.emit,

@@ -10,7 +10,7 @@ export interface Stall {
   probesMs: number
   /** how long the slowest node had no CPU */
   nodeMs: number
-  /** how long the client container had no CPU */
+  /** how long Haywire's clients had no CPU, wherever they run */
   clientMs: number
   /** how long a 50 ms task waited for a CPU */
   waitMs: number
@@ -19,18 +19,26 @@ export interface Stall {
 /** The time between two samples of the test host. */
 export const hostPeriodMs = 1000
 
+/** The clients' entry in a sample's `stalledMs`, beside those of the nodes. */
+export const clientsKey = 'client container'
+
 /** The CPU time of the task whose wait a sample has. */
 const taskMs = 50
+
+/** For how much of a sample's period a plain process on the test host had no CPU. */
+export function processStallMs(waitMs: number): number {
+  return (hostPeriodMs * waitMs) / (waitMs + taskMs)
+}
 
 export const stallsOf = memoized((view): Stall[] =>
   readingsOf(view, { probe: 'host' }, value => (isRecord(value) ? value : undefined)).readings.map(({ t, value }) => {
     const [probesMs, waitMs] = [numberIn(value?.lateMs), numberIn(value?.waitMs)]
     const period = { from: t - Math.max(hostPeriodMs, probesMs), to: t }
-    const { 'client container': client, ...nodes } = isRecord(value?.stalledMs) ? value.stalledMs : {}
+    const { [clientsKey]: client, ...nodes } = isRecord(value?.stalledMs) ? value.stalledMs : {}
     // A fault may take a node's CPU on purpose.
     const unharmed = Object.entries(nodes).filter(([node]) => !wasHit(view, { node, ...period }, 0))
-    // A simulator's nodes are plain processes, which wait for a CPU as long as the measured task does.
-    const ofProcessesMs = view.run?.target?.simulator ? (hostPeriodMs * waitMs) / (waitMs + taskMs) : 0
+    // A simulator's nodes are plain processes.
+    const ofProcessesMs = view.run?.target?.simulator ? processStallMs(waitMs) : 0
     const nodeMs = Math.max(ofProcessesMs, ...unharmed.map(([, ms]) => numberIn(ms)))
     return { ...period, probesMs, waitMs, nodeMs, clientMs: numberIn(client) }
   }),

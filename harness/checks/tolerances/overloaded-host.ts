@@ -72,7 +72,7 @@ export function explainedByHost(
     const stalls = overloads.filter(stall => stall.to >= from && stall.from <= to)
     const stoodMs = stalls.reduce((sum, { ms }) => sum + ms, 0)
     if (!stalls[0] || byMs > stoodMs) return undefined
-    const who = stalls.every(({ ofProbes }) => ofProbes) ? 'the probes' : 'a container'
+    const who = stalls.every(({ ofProbes }) => ofProbes) ? 'the probes' : 'a node or client'
     return finding(`the test host was overloaded: ${who} had no CPU for ${sayMs(stoodMs)} in total`, stalls[0].to)
   })
   return reasons.includes(undefined) ? undefined : reasons[0]
