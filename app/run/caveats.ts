@@ -1,7 +1,6 @@
 // The ways in which a scenario's evidence is weaker than its checks suggest. Every verdict lists them in its scope.
 import type { ScenarioView } from '../../harness/check.ts'
 import { endpointCaveats } from '../../harness/endpoints/caveats.ts'
-import { powerOffKind } from '../../harness/faults/node/power-off.ts'
 import { caveatsOfChecks } from '../../harness/systems/checks.ts'
 import { sparedPrimaries } from '../../harness/systems/generic/topology/spared-primaries.ts'
 import { onSimulator } from '../../reports/cluster-kind.ts'
@@ -20,7 +19,6 @@ export function caveatsOf(view: ScenarioView): string[] {
     ...endpointCaveats(view).map(({ says, remedy }) => `${says} (${remedy})`),
     ...view.events.flatMap(event => (event.type === 'step' && event.isCaveat ? event.title : [])),
     ...weakSteps(view),
-    ...durability(view),
     ...startedByHaywire(view),
     ...ignoredRules(view),
     ...ownReadings(view),
@@ -32,16 +30,6 @@ export function caveatsOf(view: ScenarioView): string[] {
 function weakSteps({ events }: ScenarioView): string[] {
   const steps = events.flatMap(event => (event.type === 'step' && event.caveat ? event : []))
   return [...Map.groupBy(steps, ({ expected }) => expected).values()].flatMap(([first]) => first?.caveat ?? [])
-}
-
-function durability({ run, events }: ScenarioView): string[] {
-  const inContainers = run?.target?.twin === true || run?.target?.power === 'engine'
-  const lostPower = events.some(event => event.type === 'fault' && event.fault === powerOffKind.name)
-  if (!inContainers || !lostPower || run.target?.dataDirectories) return []
-  const remedy = run.target?.system === 'described' ? ' (see `dataDirectories` in docs/reference/faults.md)' : ''
-  return [
-    `durability was not tested: a container that loses power keeps its page cache, so unsynced writes survive${remedy}`,
-  ]
 }
 
 function startedByHaywire({ events }: ScenarioView): string[] {

@@ -31,7 +31,7 @@ import { hideSecretsOf } from './console-secrets.ts'
 import { displayId, plainIdsOf } from '../../harness/history/stored-ids.ts'
 import { namesPods } from '../../harness/systems/generic/pod-schema.ts'
 import { withMembers } from './kubernetes/nodes.ts'
-import { isServiceId } from '../../harness/target/untested.ts'
+import { durability, isServiceId } from '../../harness/target/untested.ts'
 
 /** The renamed keys and keywords of all systems. */
 export const targetAliases = aliasesOf(Object.values(systems).map(({ targetSchema }) => targetSchema))
@@ -216,7 +216,12 @@ function buildFormat(base: z.ZodType<Target>, outline: Pick<Target, 'system'>): 
       const path = ['notApplicable', check]
       if (check === everyFaultProvenAndHealed.name)
         context.addIssue({ code: 'custom', path, message: 'always applies, because an unproven fault tests nothing' })
-      else if (!isServiceId(check) && !isLeftOut(check, target) && !checks.some(known => known.name === check))
+      else if (
+        check !== durability &&
+        !isServiceId(check) &&
+        !isLeftOut(check, target) &&
+        !checks.some(known => known.name === check)
+      )
         context.addIssue({ code: 'custom', path, message: 'is not the id of a check; `haywire list` shows them' })
     }
   })

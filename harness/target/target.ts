@@ -279,7 +279,7 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   nodesChosenFrom?: string[]
   /** the services beside the nodes that every result names as not checked */
   untested?: UntestedPart[]
-  /** set if `dataDirectories` were chosen among those of a preset */
+  /** set if `dataDirectories` were chosen among those of a preset, or among the nodes' volumes */
   inheritsDataDirectories?: true
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
   client?: { ssh: RootAccess; address: string }

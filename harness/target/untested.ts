@@ -15,6 +15,9 @@ interface Deployment {
   notApplicable?: Record<string, string> | undefined
 }
 
+/** The id by which `notApplicable` says that a power loss need not drop unsynced writes. */
+export const durability = 'durability'
+
 /** For a service of Compose or Kubernetes. */
 export function serviceId(name: string): string {
   return `service/${name}`

@@ -7,6 +7,7 @@ import { retiredTolerances } from '../../harness/history/retired-tolerances.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
 import type { Glossary, GlossaryCheck } from '../glossary.ts'
 import { count, roughly, sayFirst } from '../say.ts'
+import { uncheckedDurability } from './durability.ts'
 import { withTitles } from './check-titles.ts'
 import { hasNoLimit, limitOf } from './figures.ts'
 import type { ObservedScenario } from './observed.ts'
@@ -179,12 +180,14 @@ export function scopeOf(
     items.flatMap(({ check }) => topicIn(checks, check).topic ?? [])
   const leftOut = [...topicsIn(exemptions), ...notChecked.map(({ topic }) => topic)]
   const passed = topicsIn(verdicts.filter(({ verdict }) => verdict === 'pass'))
+  const durability = passed.includes('data loss') ? uncheckedDurability(view).map(item => ({ ...where, ...item })) : []
+  if (lacking(durability).length > 0) leftOut.push('data loss')
   return {
     ...countedScope(verdicts, tolerancesOfChecks(checks)),
     ...ruledOutAmong(passed.filter(topic => !leftOut.includes(topic))),
     ...(neverPrimary && { neverPrimary }),
     ...(sparedProxies.length > 0 && { sparedProxies }),
-    notChecked,
+    notChecked: [...notChecked, ...durability],
     ...(exemptions.length > 0 && { exemptions: withTitles(exemptions, checks) }),
     noLimit: outagesWithoutLimit(view).map(outage => ({ ...where, ...outage })),
     caveats: [

@@ -12,9 +12,10 @@ import { codeEnding } from '../../../harness/host/code-ending.ts'
 import { startHelper } from '../../../harness/host/helper-process.ts'
 import { resolveNames } from '../../../harness/host/host-names.ts'
 import { identityOf } from '../../../harness/host/process-identity.ts'
-import { dataNodesOf, kubernetesOf, type ContainerDisk, type Target } from '../../../harness/target/target.ts'
+import { kubernetesOf, type Target } from '../../../harness/target/target.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 import { asUnfit, ExitError, exitCodes } from '../../exit.ts'
+import { disksFor, type ProjectDisks } from './project-disks.ts'
 import { withClients } from './clients.ts'
 import { requireNoOtherMember } from '../compose/require-services.ts'
 import {
@@ -33,7 +34,7 @@ import {
   ownProject,
   startProject,
 } from '../../../harness/engine/attached/compose.ts'
-import { composeOverride, makeDisks, type DiskHostAccess } from '../../../harness/engine/attached/disks.ts'
+import { composeOverride } from '../../../harness/engine/attached/disks.ts'
 import { attachNodes } from '../../../harness/engine/attached/nodes.ts'
 import { withPods } from '../kubernetes/attach.ts'
 import { surveyed } from '../kubernetes/survey.ts'
@@ -137,21 +138,22 @@ async function withContainers<T extends Target>(
   const project = usersProject ?? ownProject(attachment.id)
   const starts = file !== undefined && usersProject === undefined
   if (usersProject !== undefined) say(`attaching to the compose project ${project}`)
-  let disks: Map<string, ContainerDisk[]> | undefined
+  let disks: ProjectDisks | undefined
   if (starts) {
     say(`starting ${file} as the compose project ${project}, which is removed afterwards`)
     updateAttachment({ ...attachment, startsNodes: true })
-    disks = await disksFor(target, shared, say)
     await startProject(file, {
       project,
-      override: disks && composeOverride(disks),
       environment: { DOCKER_HOST: `unix://${socket}`, HAYWIRE_BASE_IMAGE: base.tag },
       spawned: ({ pid = 0 }) => updateAttachment({ ...attachment, startsNodes: true, compose: identityOf(pid) }),
       async created() {
         const data = await existingDataOf(docker, project)
-        if (data.length === 0) return
-        say(`the project can change existing data in ${data.join(', ')}`)
-        if (confirm && !(await confirm('Start it on this data?'))) throw new Error(`${file} was not started`)
+        if (data.length > 0) {
+          say(`the project can change existing data in ${data.join(', ')}`)
+          if (confirm && !(await confirm('Start it on this data?'))) throw new Error(`${file} was not started`)
+        }
+        disks = await disksFor(target, shared, say)
+        return disks && composeOverride(disks.byService)
       },
       signal,
     })
@@ -159,10 +161,11 @@ async function withContainers<T extends Target>(
 
   const services = file === undefined ? [] : await containersOf(docker, project)
   requireNoOtherMember(target, services)
-  const nodes = await attachNodes(target.nodes, services, shared, disks)
+  const nodes = await attachNodes(target.nodes, services, shared, disks?.byService)
   const containers = Object.fromEntries(nodes.map(({ name, container }) => [name, container.id]))
   const attached = await withClients({
     ...target,
+    ...disks?.found,
     nodes,
     power: { ...target.power, driver: 'engine', socket, containers },
   })
@@ -170,23 +173,4 @@ async function withContainers<T extends Target>(
   const formed = starts ? await untilFormed(attached, { withinMs, say, signal }) : attached
   const untested = untestedAmong(await docker.listContainers(), attached as Partial<GenericTarget>)
   return { ...formed, ...(untested.length > 0 && { untested }) }
-}
-
-/** A host without loop devices can still run all scenarios that need no disk. */
-async function disksFor(
-  { dataDirectories, nodes }: Target,
-  shared: DiskHostAccess,
-  say: AttachOptions['say'],
-): Promise<Map<string, ContainerDisk[]> | undefined> {
-  if (!dataDirectories) return undefined
-  const withData = dataNodesOf(nodes)
-  if (withData.some(({ container = {} }) => 'replica' in container)) {
-    say('no disk could be made: the replicas of a service would share it')
-    return undefined
-  }
-  const services = withData.flatMap(({ container = {} }) => ('service' in container ? [String(container.service)] : []))
-  return makeDisks(services, dataDirectories, shared).catch((error: unknown) => {
-    say(`no disk could be made: ${messageOf(error)}`)
-    return undefined
-  })
 }

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { dataDirectory } from '../../../harness/target/keys/common.ts'
 import { dataNodesOf, type Target } from '../../../harness/target/target.ts'
+import { durability } from '../../../harness/target/untested.ts'
 import type { Content, Format } from '../../input/content.ts'
 import { validated, type ParseResult } from '../../input/read.ts'
 import type { Service } from '../compose/project.ts'
@@ -17,8 +18,13 @@ export function candidatesIn(merged: Content, format: Format): ParseResult<strin
   return validated({ ...merged, doubts: [] }, { ...format, schema })
 }
 
+/** Whether the target file leaves it to Haywire to find the data of its compose project. */
+export function choosesDirectories({ compose, dataDirectories, notApplicable = {} }: Target): boolean {
+  return compose !== undefined && !dataDirectories && !(durability in notApplicable)
+}
+
 export function withDirectoriesAmong(candidates: string[], target: Target, services: Service[] = []): Target {
-  if (candidates.length === 0 || target.dataDirectories || target.compose === undefined) return target
+  if (!choosesDirectories(target)) return target
   const volumes = dataNodesOf(target.nodes).map(({ container = {} }) =>
     services.flatMap(({ name, replicas, newVolumes }) =>
       'service' in container && container.service === name && replicas === 1 ? newVolumes : [],

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, isAbsolute, join } from 'node:path'
 import type Docker from 'dockerode'
 import { ignoring } from './docker.ts'
+import { dataVolumesOf } from './data-volumes.ts'
 import { existingData, lastingMounts, withBoundFolders } from './existing-data.ts'
 import { findProgram } from '../../host/programs.ts'
 import { privateSocket } from '../private.ts'
@@ -63,12 +64,13 @@ export function serviceOf({ Labels }: Pick<Docker.ContainerInfo, 'Labels'>): str
 interface Start {
   project: string
   environment: Record<string, string>
-  /** the content of one more compose file, which overrides the others */
-  override?: object | undefined
   /** called with the compose command, which leads a process group */
   spawned(child: ChildProcess): void
-  /** called once the containers exist; if it rejects, none of them starts */
-  created?(): Promise<void>
+  /**
+   * Called once the containers exist; if it rejects, none of them starts. It may resolve with the content of one more
+   * compose file, which overrides the others.
+   */
+  created?(): Promise<object | undefined>
   signal: AbortSignal
 }
 
@@ -76,14 +78,15 @@ interface Start {
 export async function startProject(file: string, start: Start): Promise<void> {
   const { project, environment, spawned, signal } = start
   const isOwnEngine = (environment.DOCKER_HOST ?? process.env.DOCKER_HOST) === `unix://${privateSocket()}`
-  const override = isOwnEngine ? withLocalNames(contentsOf(withOverride(file)), start.override) : start.override
   const [program, ...words] = await composeCommand()
   const added = join(tmpdir(), `${project}-${process.pid}.json`)
-  if (override) writeFileSync(added, JSON.stringify(override), { flag: 'wx' })
   using _added = { [Symbol.dispose]: () => rmSync(added, { force: true }) }
   using files = composeFiles([program, ...words], withOverride(file))
-  const options = ['--project-name', project, ...files.options, ...(override ? ['--file', added] : [])]
-  const up = async (how: string): Promise<void> => {
+  const up = async (how: string, more?: object): Promise<void> => {
+    const override = isOwnEngine ? withLocalNames(contentsOf(withOverride(file)), more) : more
+    rmSync(added, { force: true })
+    if (override) writeFileSync(added, JSON.stringify(override), { flag: 'wx' })
+    const options = ['--project-name', project, ...files.options, ...(override ? ['--file', added] : [])]
     const child = spawn(program, [...words, ...options, 'up', how], {
       cwd: dirname(file),
       // Only Compose 2 sets the project's name by itself.
@@ -99,8 +102,7 @@ export async function startProject(file: string, start: Start): Promise<void> {
     if (code !== 0) throw new Error(`${file} did not start:\n${files.explained(output.trim())}`)
   }
   await up('--no-start')
-  await start.created?.()
-  await up('--detach')
+  await up('--detach', await start.created?.())
 }
 
 /** Names the user's data that a project would write to once it starts. Rejects if a running container uses it. */
@@ -109,6 +111,13 @@ export async function existingDataOf(docker: Docker, project: string): Promise<s
   const containers = await resolved(docker, await containersOf(docker, project))
   const mounts = containers.flatMap(container => lastingMounts(container, own))
   return existingData(mounts, await resolved(docker, await docker.listContainers()))
+}
+
+/** Where these services of a new project keep their data; nowhere if that is not certain. */
+export async function dataVolumesIn(docker: Docker, project: string, services: string[]): Promise<string[]> {
+  const containers = await resolved(docker, await containersOf(docker, project))
+  const nodes = containers.filter(container => services.includes(serviceOf(container)))
+  return dataVolumesOf(nodes, { containers, ownVolumes: await volumesOf(docker, project) })
 }
 
 /**

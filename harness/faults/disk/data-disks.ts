@@ -17,7 +17,7 @@ export function directoryOf(path: string, { target }: Access): string {
   throw new Error(`${path} is in none of the target's \`dataDirectories\` (${directories.join(', ') || 'it has none'})`)
 }
 
-/** Says what is on the disks. Rejects if a node lacks one, or if no node has written anything to a directory. */
+/** Says what is on the disks. Rejects if a node lacks one, or if no node has written to a directory that the user named. */
 export async function inspectDisks(access: Access): Promise<string> {
   const { dataDirectories = [], nodes } = access.target
   const count = (node: string, directory: string): Promise<number> =>
@@ -27,12 +27,14 @@ export async function inspectDisks(access: Access): Promise<string> {
         throw new Error(`${directory} of ${node}: ${messageOf(cause)}`, { cause })
       })
   const found: string[] = []
+  const empty: string[] = []
   for (const directory of dataDirectories) {
     const counts = await Promise.all(dataNodesOf(nodes).map(({ name }) => count(name, directory)))
-    if (counts.every(files => files === 0))
-      throw new Error(`${directory} has no files on any node; name the directory in which the cluster stores its data`)
+    if (counts.every(files => files === 0)) empty.push(directory)
     found.push(`${directory} has a disk of its own on each node (files: ${counts.join(', ')})`)
   }
+  if (empty.length >= (access.target.inheritsDataDirectories ? dataDirectories.length : 1))
+    throw new Error(`${empty[0]} has no files on any node; name the directory in which the cluster stores its data`)
   return found.join('; ')
 }
 

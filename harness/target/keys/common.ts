@@ -182,7 +182,9 @@ export const commonKeys = {
   notApplicable: z
     .record(z.string(), z.string().trim().min(1, 'must give the reason'))
     .optional()
-    .describe('The ids of checks that do not apply, or `service/NAME` for a service, each with the reason.'),
+    .describe(
+      'The ids of checks that do not apply, `durability`, or `service/NAME` for a service, each with the reason.',
+    ),
   workload: workload.optional().describe('Allows Haywire to write test data.'),
 }
 

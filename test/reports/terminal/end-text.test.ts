@@ -150,7 +150,6 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
   expect(printed(events, { verdict: 'pass' }, long)).toEqual([
     'PASSED: 1 check passed, 3 not checked (data loss, recovery, the page); no limit set for the 540 s outage',
     'outage: 540.0 s ± 14 ms after power-off on a',
-    'note: durability was not tested: a container that loses power keeps its page cache, so unsynced writes survive',
   ])
   const [scenario] = reportOf(events, judged(events, run('pass'), long), long).scenarios
   expect(scenario?.checks.map(({ name }) => name)).toEqual(['views-agree'])
@@ -176,10 +175,15 @@ test.each([
   expect(printed(events, { verdict: 'pass' }, stalled)[0]).toBe(headline)
 })
 
-test('durability counts as tested if the containers had data disks', () => {
-  const target = { ...runEvent.target, dataDirectories: ['/data'] }
-  const events = [{ ...runEvent, target }, scenarioBegin, ...healed, ended]
-  expect(scenariosOf(events).flatMap(caveatsOf)).toEqual([])
+test.for([
+  [{}, 'PASSED: 1 check passed, 1 not checked (durability)'],
+  [{ dataDirectories: ['/data'] }, 'PASSED: 1 check passed (no data loss)'],
+  [{ twin: false, power: 'ipmi' }, 'PASSED: 1 check passed (no data loss)'],
+  [{ notApplicable: { durability: 'It is a cache' } }, 'PASSED: 1 check passed (no data loss)'],
+])('with %j, a power loss ends with "%s"', ([keys, headline]) => {
+  const started = { ...runEvent, target: { ...runEvent.target, ...keys } }
+  const events = [started, scenarioBegin, ...healed, ended, verdict('no-acknowledged-record-lost', 'pass', 'none')]
+  expect(printed(events, { verdict: 'pass' }, { ...glossary, systems })[0]).toBe(headline)
 })
 
 test('a note names the pattern of the ignored firewall rules', () => {

@@ -24,7 +24,8 @@ test.each([
 test('a check that is exempt during the fault rules nothing out', () => {
   const ruledOutWith = exemptions => {
     const faults = [fault(2, 'requested', 'off'), fault(3, 'proven'), fault(5, 'healed'), fault(6, 'proven-healed')]
-    const events = [begin[0], { ...begin[1], exemptions }, ...faults, ended, verdict(loss.check, 'pass', '')]
+    const withDisks = { ...begin[0], target: { ...begin[0].target, dataDirectories: ['/data'] } }
+    const events = [withDisks, { ...begin[1], exemptions }, ...faults, ended, verdict(loss.check, 'pass', '')]
     return judged(events, run('pass')).scope.ruledOut
   }
   expect([[], [{ check: loss.check, during: 'fault', why: '' }]].map(ruledOutWith)).toEqual([['data loss'], undefined])

@@ -1,0 +1,15 @@
+// A container that loses power keeps its page cache, unless its data is on a disk of Haywire's.
+import { storedId } from '../../harness/history/stored-ids.ts'
+import { durability } from '../../harness/target/untested.ts'
+import type { ObservedScenario } from './observed.ts'
+import type { NotChecked } from './scope.ts'
+
+/** One item if a power loss has left the unsynced writes in place, and otherwise none. */
+export function uncheckedDurability({ run, outline }: ObservedScenario): NotChecked[] {
+  const { twin, power, dataDirectories, notApplicable } = run?.target ?? {}
+  const lostPower = outline.some(event => event.type === 'fault' && event.fault === storedId('fault', 'power-off'))
+  if (!(twin === true || power === 'engine') || !lostPower || dataDirectories) return []
+  const reason = notApplicable?.[durability]
+  if (reason !== undefined) return [{ assertion: durability, why: reason, notApplicable: true }]
+  return [{ assertion: durability, why: 'a container keeps its unsynced writes, except in `dataDirectories`' }]
+}
