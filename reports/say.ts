@@ -123,7 +123,7 @@ export function sayStage(stage: string): string {
 }
 
 /** The state that a fault is in from each of its events on. */
-export const faultStates = { requested: 'injecting', proven: 'injected', healed: 'healing', 'proven-healed': 'healed' }
+export const faultStates = { requested: 'injecting', proven: 'injected', healed: 'undoing', 'proven-healed': 'undone' }
 
 export function sayBytes(bytes: number): string {
   if (bytes < 1000) return `${bytes} B`

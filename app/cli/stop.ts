@@ -6,7 +6,7 @@ import { isAlive } from '../../harness/host/process-identity.ts'
 import { registeredRuns, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { stopRuns } from '../../harness/host/stopped.ts'
 import type { HealReport } from '../../harness/leases/heal.ts'
-import { Journal, leftOpen, openLeases } from '../../harness/leases/journal.ts'
+import { Journal, leftOpen, notReturned, openLeases } from '../../harness/leases/journal.ts'
 import { healOne, healsWithinMs, requireHealed } from './heal.ts'
 
 /** A run that has not started healing after this time is stuck. It is killed, and its guardian heals instead. */
@@ -60,8 +60,9 @@ async function end(run: RegisteredRun, say: (line: string) => void, hangsAfter: 
   }
   const unhealed = registeredRuns().some(({ contextPath }) => contextPath === run.contextPath)
   const { left } = unhealed ? await healOne(run, say) : { left: [] }
-  const still = leftOpen(journal.read())
-  const healed = open.filter(what => !still.includes(what))
+  const state = journal.read()
+  const still = leftOpen(state)
+  const healed = notReturned(state).length > 0 ? [] : open.filter(what => !still.includes(what))
   const told = [
     ...(healed.length > 0 ? [`healed: ${healed.join('; ')}`] : []),
     ...(still.length > 0 ? [`NOT healed: ${still.join('; ')}`] : []),

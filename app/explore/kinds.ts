@@ -2,7 +2,7 @@
 import type { FaultExample, FaultKind } from '../../harness/fault.ts'
 import { faultKinds, systemOf } from '../../harness/systems/index.ts'
 import type { Need } from '../../harness/target/needs.ts'
-import type { Target } from '../../harness/target/target.ts'
+import { dataNodesOf, type Target } from '../../harness/target/target.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import { kindsForPods } from '../../harness/target/pod-faults.ts'
 
@@ -29,7 +29,8 @@ export function kindOf(name: KindName): Example {
 
 /** The examples that can be injected on the target. */
 export function kindsFor(target: Target, faultSet = latestFaultSet): KindName[] {
-  const { services } = systemOf(target)
+  const { services, nodeHealth } = systemOf(target)
+  if (dataNodesOf(target.nodes).some(({ name }) => nodeHealth?.lacks(target, name))) return []
   const names = [
     ...ofNodes.map(({ name }) => name),
     ...services(target).flatMap(service => ofService(service).map(({ name }) => `${name} ${service}`)),

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
-import { openLeases, parseJournal, type JournalEntry } from '../../harness/leases/journal.ts'
+import { notReturned, openLeases, parseJournal, type JournalEntry } from '../../harness/leases/journal.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 
 export interface LeftBehind {
@@ -23,6 +23,7 @@ export function packed(context: RunContext): LeftBehind | null {
   // Ignore local processes: they outlive the scenarios, and this machine's guardian stops them.
   const open =
     openLeases(state).length +
+    notReturned(state).length +
     made.length +
     fenced.length +
     (state.boots?.length ?? 0) +

@@ -1,7 +1,8 @@
 // Sets up healing from nothing but a run's folder, for the guardian and for `haywire heal`.
 import { join } from 'node:path'
 import type { Access } from '../../harness/access.ts'
-import { faultKinds, writerFor } from '../../harness/systems/index.ts'
+import { faultKinds, systemOf, writerFor } from '../../harness/systems/index.ts'
+import { healthOfNodes } from '../../harness/systems/shared/health.ts'
 import type { RunHealing } from '../../harness/leases/heal.ts'
 import { codeEnding } from '../../harness/host/code-ending.ts'
 import { HistoryWriter } from '../../harness/history/history.ts'
@@ -23,6 +24,7 @@ export function healingOf(context: RunContext, access: Access, by: Healer): RunH
     kinds: faultKinds,
     access,
     by,
+    health: healthOfNodes(systemOf(context.target), access),
     configuration: signal => configurationLeft({ target: context.target, access, journal, by }, signal),
     writer: async () => writerFor(context.target, access),
   }

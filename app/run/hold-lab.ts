@@ -4,7 +4,7 @@ import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { sayMs } from '../../harness/time/duration.ts'
 import { healRun } from '../../harness/leases/heal.ts'
-import { openLeases, owedAfterBoot } from '../../harness/leases/journal.ts'
+import { notReturned, openLeases, owedAfterBoot } from '../../harness/leases/journal.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { time } from '../../reports/fleet.ts'
@@ -108,14 +108,14 @@ async function healFirst(
     for (const text of report.healed) say(`${hold.lab}: healed: ${text}`)
     for (const text of report.left) say(`${hold.lab}: NOT HEALED: ${text}`)
     const state = healing.journal.read()
-    const open = openLeases(state).length + owedAfterBoot(state).length > 0
+    const open = openLeases(state).length + owedAfterBoot(state).length + notReturned(state).length > 0
     // Store only the faults that are still active, so that the next run does not undo the others again.
     const behind = open ? { ...left, ...packed(context), run: left.run, host: left.host, context: left.context } : null
     await renewHold(database, hold, { behind })
     if (open)
       throw new ExitError(
         exitCodes.unfit,
-        `${hold.lab} still has active faults, so the run cannot start:\n${report.left.join('\n')}`,
+        `${hold.lab} is not healed, so the run cannot start:\n${report.left.join('\n')}`,
       )
   } finally {
     await access.close()

@@ -2,7 +2,14 @@
 import type { HistoryWriter } from '../../harness/history/history.ts'
 import { HistoryFile } from '../../harness/history/reader.ts'
 import { sayAfterBootByHand } from '../../harness/leases/after-boot.ts'
-import { openLeases, owedAfterBoot, type Journal, type JournalLease } from '../../harness/leases/journal.ts'
+import {
+  notReturned,
+  openLeases,
+  owedAfterBoot,
+  type Journal,
+  type JournalLease,
+} from '../../harness/leases/journal.ts'
+import { sayNotReturned } from '../../harness/leases/returns.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { configurationText } from '../scenario/configuration.ts'
@@ -62,10 +69,12 @@ export function withRunProblems(results: ScenarioResult[], { blind, open }: RunP
 /** Lists what has not been undone, with instructions for undoing it by hand. */
 export function stillOpen(journal: Journal): string[] {
   const state = journal.read()
+  const away = notReturned(state)
   return [
     ...openLeases(state).map(inForce),
     ...state.fenced.map(node => `  ${node} was powered off during a fault\n    by hand: switch ${node} on`),
     ...owedAfterBoot(state).map(node => `  ${node} has not rejoined\n    by hand: ${sayAfterBootByHand(node)}`),
+    ...(away.length > 0 ? [`  ${sayNotReturned(away).replaceAll('\n', '\n  ')}`] : []),
     ...state.made.map(prefix => `  test data is left\n    by hand: delete everything whose name starts with ${prefix}`),
     ...(state.configuration?.phase === 'changed'
       ? [`  ${configurationText(state.configuration).replaceAll('\n', '\n  ')}`]

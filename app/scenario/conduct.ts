@@ -258,7 +258,7 @@ async function stopObserving(healed: Healed): Promise<void> {
 
 /** Ends and judges the scenario, and leaves the cluster ready for the next one. */
 async function conclude(healed: Healed): Promise<ScenarioResult> {
-  const { scenario, session, story, ended, writer, packets, leftovers, problems, unhealed } = healed
+  const { scenario, session, story, ended, writer, packets, leftovers, returns, problems, unhealed } = healed
   const { error } = problems
   const { excused = [] } = healed.decisive
   const endedAt = recordEnd(scenario, session, excused.length > 0 ? problems : { error })
@@ -271,13 +271,19 @@ async function conclude(healed: Healed): Promise<ScenarioResult> {
     using keeping = limited(milliseconds(afterwards))
     await packets.keep({ scenario: scenario.id, endedAt, story, history: session.history, signal: keeping.signal })
   }
-  if (unhealed.length === 0) await repair(scenario, session)
+  if (unhealed.length === 0) {
+    await repair(scenario, session)
+    const isJudged = settlesInFull(healed) || verdicts.some(({ verdict }) => verdict === 'fail')
+    if (isJudged && !session.interrupted.aborted) returns.judged()
+    unhealed.push(...(await returns.awaited()))
+  }
   const result = scenarioResultOf({
     scenario,
     verdicts: causesFirst(verdicts, session.system.checks),
     error,
     unhealed,
     interrupted: session.interrupted.aborted,
+    isRecoveryUnseen: !returns.areAwaited,
     destroying: leftovers.destroying,
     spoiled: hostOverloadIn(view, verdicts) ?? problems.droppedByHost,
   })

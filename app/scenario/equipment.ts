@@ -29,6 +29,7 @@ import { Pace, unhurried } from './pace.ts'
 import { Pauses } from './pauses.ts'
 import { failureSoFar, type Decisive } from './proven-failure.ts'
 import { RecoveryWatch } from './recovery-watch.ts'
+import { Returns } from './returns.ts'
 import type { Session } from './session.ts'
 import { isSteady, steadyWithinFor } from './steady.ts'
 import { selfEnding } from './self-ending.ts'
@@ -62,6 +63,7 @@ interface FaultTools {
   leasePace: LeasePace | undefined
   leases: Leases
   losses: Losses
+  returns: Returns
   live: LiveView
   recovery: RecoveryWatch
   unsynced: UnsyncedWrites
@@ -122,6 +124,7 @@ function faultToolsFor({ scenario, session, target, limit, pace, cleanup }: Cont
     leasePace,
     leases,
     losses: new Losses(leases, target),
+    returns: new Returns(scenario, session),
     live,
     recovery,
     unsynced: new UnsyncedWrites(),
@@ -195,6 +198,7 @@ function clusterFor(tools: Controls & FaultTools & StepTools): Cluster {
       await story.requireKnownState()
       if (leases.open === 0 && !options?.atOnce) await recovery.beforeFault(() => judgeEarlierRounds(tools))
       else if (!options?.atOnce) await recovery.confirm()
+      tools.returns.beforeFault(fault)
       const deadline = timing.deadlineOf(fault, options, leasePace?.usualLength)
       const lease = await losses.inject(fault, { ...options, for: deadline })
       return faultKinds[fault.kind]?.untilOver ? selfEnding(lease, tools) : holds.of(lease)

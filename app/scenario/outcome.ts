@@ -15,6 +15,8 @@ export interface EndedScenario {
   /** faults that could not be healed, each with how to undo it by hand */
   unhealed: readonly string[]
   interrupted: boolean
+  /** after an interrupt, nothing has waited for the nodes to return */
+  isRecoveryUnseen?: boolean
   /** nodes that were being removed from their cluster, or had been */
   destroying: readonly string[]
   /** how the test host was overloaded, if that may be the only reason for an inconclusive result */
@@ -38,9 +40,9 @@ export function scenarioResultOf(ended: EndedScenario): ScenarioResult {
     return result(
       'interrupted',
       destroying.length > 0
-        ? `interrupted; every fault was healed, ` +
+        ? `interrupted; every fault was undone, ` +
             `but removing ${destroying.join(' and ')} from the cluster cannot be undone`
-        : 'interrupted; every fault was healed',
+        : `interrupted; every fault was ${ended.isRecoveryUnseen ? 'undone' : 'healed'}`,
     )
   // A failed expectation has its own verdict. After any other error, the outcome of the remaining steps is unknown.
   const blind = error !== undefined && !(error instanceof ExpectationFailed)

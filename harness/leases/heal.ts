@@ -30,6 +30,7 @@ import {
 import { bootLimitMs, faultLimitMs, servesAgainWithinMs } from './limits.ts'
 import { startLostAtBoot } from './lost-at-boot.ts'
 import type { Ownership } from './ownership.ts'
+import { awaitReturns, type NodesHealth } from './returns.ts'
 import { restartServices } from './running-services.ts'
 import { either, limited } from '../time/deadline.ts'
 import { untilOrphansEnd } from '../host/orphans.ts'
@@ -61,6 +62,7 @@ export interface Healing {
 
 /** Everything needed to clean up after an entire run. */
 export interface RunHealing extends Healing {
+  health: NodesHealth
   /** Opens the writer that deletes the workload's test data. */
   writer(): Promise<Pick<Writer, 'remove' | 'close'>>
   /** Reports changes to the product's configuration since the run began, unless they were reported already. */
@@ -128,6 +130,8 @@ export async function endOwners(journal: Journal): Promise<string[]> {
 export async function healRun(healing: RunHealing, signal?: AbortSignal): Promise<HealReport> {
   const faults = await healFaults(healing, signal)
   if ((await healing.ownership?.successor()) !== undefined) {
+    // The next owner has waited for the nodes, and may have injected faults of its own by now.
+    noted(() => healing.journal.append({ type: 'away', by: healing.by, nodes: [] }))
     const { healed, left } = await endProcesses(healing, { signal })
     return { healed: [...faults.healed, ...healed], left }
   }
@@ -137,6 +141,7 @@ export async function healRun(healing: RunHealing, signal?: AbortSignal): Promis
   const isRecent = healing.by === 'guardian' || faults.healed.length > 0
   const services =
     isRecent && faults.left.length === 0 ? await startLostAtBoot(healing, signal) : { healed: [], left: [] }
+  const returns = await awaitReturns(healing, signal)
   const processes = await endProcesses(healing, { signal })
   const made = await removeMade(healing, { signal })
   const configuration = (await healing.configuration?.(signal)) ?? { healed: [], left: [] }
@@ -147,9 +152,11 @@ export async function healRun(healing: RunHealing, signal?: AbortSignal): Promis
         `the journal ${healing.journal.path} has an unreadable line, which may describe an active fault: ` +
         line.slice(0, 200),
     )
+  const reports = [returns.left.length > 0 ? { ...faults, healed: [] } : faults, services, returns]
+  reports.push(processes, made, configuration)
   return {
-    healed: [...faults.healed, ...services.healed, ...processes.healed, ...made.healed, ...configuration.healed],
-    left: [...faults.left, ...services.left, ...processes.left, ...made.left, ...configuration.left, ...unreadable],
+    healed: reports.flatMap(({ healed }) => healed),
+    left: [...reports.flatMap(({ left }) => left), ...unreadable],
   }
 }
 

@@ -71,6 +71,8 @@ export type NewJournalEntry =
   | { type: 'configuration'; phase: ConfigurationPhase; by: Healer; path: string; text?: string }
   | { type: 'power'; node: string; phase: PowerPhase; by: Healer }
   | { type: 'boot'; node: string; phase: BootPhase; by: Healer; boot?: string }
+  /** the nodes whose return from a fault is yet to be seen, and how long after the last undo that may take */
+  | { type: 'away'; by: Healer; nodes: string[]; withinMs?: number }
   /** what runs on each node before a scenario; without `running`, those that a boot has lost were dealt with */
   | { type: 'services'; by: Healer; running?: Record<string, RunningServices> }
   /** a secret that the run has learnt, such as a login token, and that is redacted from its folder */
@@ -133,6 +135,8 @@ export interface JournalState {
   powered: string[]
   /** the nodes that need `afterBoot` if they boot; absent if there are none */
   boots?: JournalBoot[]
+  /** the latest entry of that type, if any */
+  away?: { nodes: string[]; withinMs?: number }
   /** what ran on each node before a scenario that is not cleaned up yet */
   services?: Record<string, RunningServices>
   /** when a fault or a node's power last changed, in ms since 1970 */
@@ -209,12 +213,18 @@ export function owedAfterBoot({ boots = [] }: JournalState): string[] {
   return boots.filter(({ isOwed }) => isOwed).map(({ node }) => node)
 }
 
+/** The nodes that have not been seen healthy, although no fault is left to explain that. */
+export function notReturned(state: JournalState): string[] {
+  return openFaults(state).length === 0 ? (state.away?.nodes ?? []) : []
+}
+
 /** Everything that still needs cleaning up, one line each. */
 export function leftOpen(state: JournalState): string[] {
   return [
     ...openLeases(state).map(({ fault }) => fault.title),
     ...state.fenced.map(node => `${node} is fenced`),
     ...owedAfterBoot(state).map(node => `${node} needs \`afterBoot\``),
+    ...notReturned(state).map(node => `the return of ${node}`),
     ...state.processes.filter(({ ended }) => !ended).map(({ what }) => what),
     ...state.made.map(prefix => `test records named ${prefix}…`),
   ]
@@ -242,6 +252,7 @@ export function parseJournal(text: string): JournalState {
   let disturbedMs = 0
   const unreadable: string[] = []
   const secrets: string[] = []
+  let away: JournalState['away']
   let services: JournalState['services']
   let configuration: JournalState['configuration']
   for (const line of text.split('\n').filter(line => line.trim() !== '')) {
@@ -253,6 +264,7 @@ export function parseJournal(text: string): JournalState {
     else if (entry.type === 'configuration') configuration = entry
     else if (entry.type === 'power') takePower(entry)
     else if (entry.type === 'boot') takeBoot(entry)
+    else if (entry.type === 'away') away = entry
     else if (entry.type === 'services') services = entry.running
     else if (entry.type === 'secret') secrets.push(entry.value)
   }
@@ -264,6 +276,7 @@ export function parseJournal(text: string): JournalState {
     fenced: nodesThatAre('fenced'),
     powered: nodesThatAre('on'),
     ...(boots.size > 0 && { boots: Array.from(boots, ([node, boot]) => ({ node, ...boot, faultsEndMs })) }),
+    ...(away && { away }),
     ...(services && { services }),
     ...(disturbedMs > 0 && { disturbedMs }),
     ...(configuration ? { configuration } : {}),

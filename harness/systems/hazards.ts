@@ -1,7 +1,7 @@
 // Finds, without changing anything, the faults that would harm a node, so that their scenarios can be skipped.
 import { AccessError, type Access } from '../access.ts'
 import { messageOf } from '../text/error-text.ts'
-import type { Fault, WhyNot } from '../fault.ts'
+import { nodesBrokenBy, type Fault, type WhyNot } from '../fault.ts'
 import { deviceOf, type Device, type Hazard, type Target } from '../target/target.ts'
 import generalFaults from '../faults/index.ts'
 import { powerOffKind } from '../faults/node/power-off.ts'
@@ -34,7 +34,8 @@ export async function hazardsOn(node: string, access: Access, signal: AbortSigna
 }
 
 /** Why the fault must not be injected on any node of the target; undefined if it may. */
-export function hazardOf({ kind, node, parameters, title }: Fault, target: Target): string | undefined {
+export function hazardOf(fault: Fault, target: Target): string | undefined {
+  const { kind, node, parameters, title } = fault
   const { hazards = [] } = target
   const device = deviceOf(target, node)
   const impossible =
@@ -42,8 +43,16 @@ export function hazardOf({ kind, node, parameters, title }: Fault, target: Targe
     faultKinds[kind]?.whyImpossible?.(parameters, node, target) ??
     (device && whyNotOn(device, kind))
   if (impossible !== undefined) return `${title}: ${impossible}`
-  if (faultKinds[kind]?.avoidsHazards?.(parameters)) return undefined
-  return hazards.find(({ faults }) => faults.includes(kind))?.why
+  const isHarmless = faultKinds[kind]?.avoidsHazards?.(parameters)
+  return hazards.find(({ faults }) => !isHarmless && faults.includes(kind))?.why ?? whyReturnUnseen(fault, target)
+}
+
+/** Without a health check, a node that stays down would pass, and the next fault could hit the last one. */
+export function whyReturnUnseen(fault: Fault, target: Target): string | undefined {
+  const [lacking] = nodesBrokenBy([fault], faultKinds, target).flatMap(
+    node => systemOf(target).nodeHealth?.lacks(target, node) ?? [],
+  )
+  return lacking && `the target ${target.name} cannot show that a node returns (add ${lacking})`
 }
 
 /** The other faults rely on what the target file says about nodes, such as their networks and disks. */

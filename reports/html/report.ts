@@ -223,7 +223,7 @@ function leadOf({ ending, scenarios, damage, scope }: RunReport, isList: boolean
     case 'unhealed':
       return 'Some faults could not be healed. Repair the cluster before you use it again.'
     case 'interrupted':
-      return 'The run was interrupted. All faults were healed.'
+      return 'The run was interrupted. All faults were undone.'
     case 'skipped':
       return 'No scenario could be run against this target.'
   }

@@ -134,6 +134,12 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   watch(target: T): SlowProbe<T>[]
   /** Measures the user's commands, once per run. */
   calibrate?(access: Access<T>, signal: AbortSignal): Promise<Calibrated>
+  /** set if the target file says how a node's return from a fault is seen */
+  nodeHealth?: {
+    /** what to add to the file for this node, if anything */
+    lacks(target: T, node: string): string | undefined
+    of(access: Access<T>, nodes: string[], signal: AbortSignal): Promise<PollResult<unknown>>
+  }
   /** Why a cluster has not been healthy yet, with its commands' output. Undefined if `health` says it all. */
   diagnose?(access: Access<T>, signal: AbortSignal): Promise<string | undefined>
   /** Says why the cluster must not be tested now, even if it is healthy. */

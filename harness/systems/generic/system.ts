@@ -17,6 +17,7 @@ import { forAny } from './for-any.ts'
 import { unmetPreconditions } from './inspections/preconditions.ts'
 import { heldLogins } from './login.ts'
 import { productLog } from './logs.ts'
+import { nodeHealth } from './node-health.ts'
 import { notedEndpoints, sayEndpoint } from './noted-endpoints.ts'
 import { presentation } from './presentation.ts'
 import { slowProbes } from './probes.ts'
@@ -58,6 +59,7 @@ export const generic = systemWith<GenericDriver, GenericTarget>({
   record: { script: join(import.meta.dirname, 'on-node/flight-look.py'), options: () => ({}) },
   calibrate,
   diagnose,
+  nodeHealth,
   unmetPreconditions,
   log: productLog,
   readings,

@@ -1,7 +1,8 @@
 // Reads a cluster and its health outside a scenario, for `target check`, `haywire try` and `haywire heal`.
 import type { Access } from '../../access.ts'
-import type { KeptBrowser } from '../../access/browser/browser.ts'
+import { KeptBrowser } from '../../access/browser/browser.ts'
 import { Cluster } from '../../cluster.ts'
+import type { NodesHealth } from '../../leases/returns.ts'
 import { RehearsedStory } from '../../scenario/steps/dry-run.ts'
 import type { Opened, Parts, System } from '../contract/system.ts'
 
@@ -12,6 +13,17 @@ export async function openHealth(
 ): Promise<Pick<Opened<unknown>, 'health'> & AsyncDisposable> {
   const opened = await openForReading(system, { access, browser, story: new RehearsedStory('look', () => undefined) })
   return { health: signal => opened.health(signal), [Symbol.asyncDispose]: () => opened.close() }
+}
+
+/** A system that cannot ask single nodes must be healthy as a whole. */
+export function healthOfNodes(system: Pick<System, 'open' | 'nodeHealth'>, access: Access): NodesHealth {
+  return async (nodes, signal) => {
+    if (system.nodeHealth) return system.nodeHealth.of(access, nodes, signal)
+    const browser = new KeptBrowser()
+    await using _browser = { [Symbol.asyncDispose]: () => browser.close() }
+    await using opened = await openHealth(system, { access, browser })
+    return await opened.health(signal)
+  }
 }
 
 /** Opens the system without faults and without a workload. */

@@ -20,7 +20,12 @@ function targetWith(keys: object = {}): Target {
     system: 'generic',
     nodes,
     endpoints: { sql: 'tcp://192.0.2.10:5432' },
-    onNodes: { isPrimary: 'db role', stop: { command: 'db stop', timeout: '40min' }, start: 'db start' },
+    onNodes: {
+      isPrimary: 'db role',
+      healthCheck: 'db ok',
+      stop: { command: 'db stop', timeout: '40min' },
+      start: 'db start',
+    },
     power: { driver: 'commands', status: 'pdu status', on: 'pdu on', off: 'pdu off' },
     ...keys,
   }

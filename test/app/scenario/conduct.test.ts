@@ -149,7 +149,7 @@ test('Ctrl-C in the middle of a fault heals it', async () => {
     }),
     run,
   )
-  expect(result).toMatchObject({ verdict: 'interrupted', why: 'interrupted; every fault was healed' })
+  expect(result).toMatchObject({ verdict: 'interrupted', why: 'interrupted; every fault was undone' })
   expect(run.access.power_['primary-node']).toBe('on')
 })
 

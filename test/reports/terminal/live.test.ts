@@ -35,8 +35,8 @@ test('one line for each notable step, whatever a node prints', () => {
         0.0 s  injecting: a loses power
         0.1 s  injected: a loses power
         1.5 s  ✗ b serves: not within 30s
-        5.0 s  healing: a loses power
-        7.0 s  healed: a loses power"
+        5.0 s  undoing: a loses power
+        7.0 s  undone: a loses power"
   `)
 })
 
@@ -266,8 +266,8 @@ test('a partition has one line for each phase, and the new primary is named', ()
     '    1.0 s  injecting: cut a',
     '    2.0 s  injected: cut a, and 2 more rules',
     '    4.0 s  b is now primary',
-    '    6.0 s  healing: cut a',
-    '    7.0 s  healed: cut a, and 2 more rules',
+    '    6.0 s  undoing: cut a',
+    '    7.0 s  undone: cut a, and 2 more rules',
   ])
   expect(blockOf(state, 8000, unpainted).join()).toContain('running the checks')
 })
