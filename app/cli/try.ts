@@ -12,6 +12,7 @@ import { listenForInterrupts } from '../run/interrupts.ts'
 import { hideSecretsOf } from '../targets/console-secrets.ts'
 import { attach } from '../targets/containers/attach.ts'
 import { requireFree } from '../targets/lock.ts'
+import { placesOf } from '../targets/places.ts'
 import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { withShardsIfFound } from '../targets/shards.ts'
 import { locatedIfReachable } from '../targets/reachable.ts'
@@ -106,7 +107,7 @@ async function connect(
 ): Promise<Target> {
   const { real } = opened
   if (!real) return cleanup.adopt(await opened.up({ ...options, defects: [] }), twin => twin.down()).target
-  requireFree(real.name)
+  requireFree(real.name, await placesOf(real))
   if (registeredRuns().some(({ target }) => target === real.name))
     throw new ExitError(exitCodes.unfit, `an earlier run may have left faults on ${real.name}. Run \`haywire heal\`.`)
   // Taking a shared lab also heals it, which needs consent.

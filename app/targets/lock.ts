@@ -1,5 +1,6 @@
 // Locks a cluster for one run at a time, because two runs would each see the other's faults as failures.
-import { mkdirSync, openSync, closeSync, readFileSync, rmSync, writeSync } from 'node:fs'
+import { hash } from 'node:crypto'
+import { linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { dirname, join } from 'node:path'
 import { quote, type Access, type Shell } from '../../harness/access.ts'
@@ -11,8 +12,11 @@ import { ExitError, exitCodes } from '../exit.ts'
 import { hasRootShell } from '../../harness/target/target.ts'
 import { userAccount } from '../../harness/host/user.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
+import { placesOf } from './places.ts'
 
 interface Holder {
+  /** the name of its target; earlier releases locked only by that name */
+  cluster?: string
   run: string
   runDir: string
   pid: number
@@ -22,6 +26,8 @@ interface Holder {
   /** the fencing number of its reservation, if several machines share the cluster */
   epoch?: number
 }
+
+type Reservation = Pick<Holder, 'cluster' | 'epoch'>
 
 /**
  * Runs from every machine see this lock. It lasts as long as the SSH session, so a killed run releases it.
@@ -42,16 +48,16 @@ done
 flock --wait 10 ${lock} true`
 
 /**
- * Locks the cluster until disposed: by name on this machine, and on each node that has a root shell. Throws
- * ExitError 3 if another live run has the lock.
+ * Locks the cluster until disposed: on this machine by its name and by where its nodes are, and on each node that has a
+ * root shell. Throws ExitError 3 if another live run has the lock.
  */
 export async function holdCluster(
   { target, run, runDir, epoch }: Pick<RunContext, 'target' | 'run' | 'runDir' | 'epoch'>,
   access: Access,
 ): Promise<AsyncDisposable> {
-  const path = pathOf(target.name)
-  mkdirSync(dirname(path), { recursive: true })
+  const paths = pathsOf(target.name, await placesOf(target))
   const holder: Holder = {
+    cluster: target.name,
     run,
     runDir,
     pid: process.pid,
@@ -60,21 +66,25 @@ export async function holdCluster(
     since: new Date().toISOString(),
     ...(epoch === undefined ? {} : { epoch }),
   }
-  take(path, holder, target.name)
+  const taken: string[] = []
   const over = new AbortController()
   const release = (): void => {
     over.abort(new Error('the run is over'))
-    rmSync(path, { force: true })
+    for (const path of taken) rmSync(path, { force: true })
   }
   try {
+    for (const path of paths) {
+      take(path, holder, target.name)
+      taken.push(path)
+    }
     // Each run has its own sidecars in a pod, so pods are locked by attaching to them.
     for (const node of target.nodes.filter(each => hasRootShell(each) && !each.pod))
       await holdNode(
         access.root(node.name),
         node.name,
-        `${holder.run}, of ${holder.user} since ${holder.since}${epoch === undefined ? '' : `, epoch ${epoch}`}`,
+        `${holder.run}, of ${holder.user} since ${holder.since}${epoch === undefined ? '' : `, on ${target.name}, epoch ${epoch}`}`,
         over.signal,
-        epoch,
+        holder,
       ).catch((cause: unknown) => {
         throw cause instanceof ExitError ? cause : notAnswering(node.name, cause)
       })
@@ -86,13 +96,7 @@ export async function holdCluster(
 }
 
 /** The process that holds the lock exits when its standard input closes, that is, when the session ends or breaks. */
-async function holdNode(
-  shell: Shell,
-  node: string,
-  who: string,
-  over: AbortSignal,
-  epoch: number | undefined,
-): Promise<void> {
+async function holdNode(shell: Shell, node: string, who: string, over: AbortSignal, own: Reservation): Promise<void> {
   const held = Promise.withResolvers<void>()
   const keep = `echo ${quote(who)} > ${lockOnNode}; echo held; cat > /dev/null; rm -f ${lockOnNode}`
   using limit = limited(takeLimitMs, over)
@@ -109,10 +113,10 @@ async function holdNode(
   if (code !== heldByOther)
     throw new ExitError(exitCodes.unfit, `${node} cannot be locked for this run: flock on ${lockOnNode} exited ${code}`)
   const { stdout } = await shell.run(`cat ${lockOnNode}`, { timeoutMs: takeLimitMs })
-  const other = /, epoch (\d+)\s*$/.exec(stdout)?.[1]
-  if (isPast(other === undefined ? undefined : Number(other), epoch)) {
+  const [, cluster, epoch] = /(?:, on (\S+))?, epoch (\d+)\s*$/.exec(stdout) ?? []
+  if (epoch !== undefined && isPast({ cluster, epoch: Number(epoch) }, own)) {
     await shell.run(endHolders(lockOnNode), { timeoutMs: takeLimitMs, signal: over })
-    return holdNode(shell, node, who, over, undefined)
+    return holdNode(shell, node, who, over, {})
   }
   throw new ExitError(
     exitCodes.unfit,
@@ -130,17 +134,18 @@ function notAnswering(node: string, cause: unknown): ExitError {
 }
 
 /** Whether the other run's reservation has passed to us. If its machine is frozen or cut off, its sessions linger. */
-function isPast(other: number | undefined, own: number | undefined): boolean {
-  return other !== undefined && own !== undefined && other < own
+function isPast({ cluster, epoch = Infinity }: Reservation, own: Reservation): boolean {
+  // A fleet counts the epochs of each name separately.
+  return (cluster ?? own.cluster) === own.cluster && epoch < (own.epoch ?? -Infinity)
 }
 
 /**
- * Throws ExitError 3 if a live run on this machine has locked the cluster. Call this before connecting, because that
- * run's faults look like a broken network.
+ * Throws ExitError 3 if a live run on this machine has locked the cluster, or one of these places. Call this before
+ * connecting, because that run's faults look like a broken network.
  */
-export function requireFree(cluster: string, epoch?: number): void {
-  const other = holderOf(pathOf(cluster))
-  if (other && isAlive(other) && !isPast(other.epoch, epoch)) throw heldBy(other, cluster)
+export function requireFree(cluster: string, places: string[] = [], epoch?: number): void {
+  for (const other of pathsOf(cluster, places).map(holderOf))
+    if (other && isAlive(other) && !isPast(other, { cluster, epoch })) throw heldBy(other, cluster)
 }
 
 /**
@@ -153,32 +158,42 @@ export function dropDeadHold(cluster: string): void {
   if (holder && !isAlive(holder)) rmSync(path, { force: true })
 }
 
+/** No cluster's name starts with a dot. */
+function pathsOf(cluster: string, places: string[]): string[] {
+  return [cluster, ...places.map(place => `.node-${hash('sha256', place).slice(0, 24)}`)].map(pathOf)
+}
+
 function pathOf(cluster: string): string {
   return join(stateDir(), 'locks', `${cluster}.json`)
 }
 
-function heldBy({ run, user, since, pid }: Holder, cluster: string): ExitError {
+function heldBy({ run, user, since, pid, cluster: other }: Holder, cluster: string): ExitError {
+  const alias = (other ?? cluster) === cluster ? '' : ` shares a node with ${other}, which`
   return new ExitError(
     exitCodes.unfit,
-    `the cluster ${cluster} is locked by another run: ${run}, of ${user} since ${since} (pid ${pid}). ` +
+    `the cluster ${cluster}${alias} is locked by another run: ${run}, of ${user} since ${since} (pid ${pid}). ` +
       'Wait for it, or stop it.',
   )
 }
 
 function take(path: string, holder: Holder, cluster: string): void {
+  mkdirSync(dirname(path), { recursive: true })
+  // Write and link: another run would take an empty file for that of a dead run.
+  const draft = `${path}.${process.pid}`
   try {
-    const file = openSync(path, 'wx')
-    writeSync(file, JSON.stringify(holder))
-    closeSync(file)
+    writeFileSync(draft, JSON.stringify(holder))
+    linkSync(draft, path)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
     const other = holderOf(path)
     if (other && isAlive(other)) {
-      if (!isPast(other.epoch, holder.epoch)) throw heldBy(other, cluster)
+      if (!isPast(other, holder)) throw heldBy(other, cluster)
       process.kill(other.pid, 'SIGKILL')
     }
     rmSync(path, { force: true })
     take(path, holder, cluster)
+  } finally {
+    rmSync(draft, { force: true })
   }
 }
 

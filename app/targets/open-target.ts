@@ -12,6 +12,7 @@ import { readTargetFile, readTargetText } from './target-file.ts'
 import { variantFor } from './variant.ts'
 import { findTwin, twinOf } from './twins.ts'
 import { requireFree } from './lock.ts'
+import { placesOf } from './places.ts'
 import { requireReachable } from './reachable.ts'
 import { withShards } from './shards.ts'
 import { attach } from './containers/attach.ts'
@@ -92,9 +93,10 @@ function openReal(name: string, written: Target): OpenTarget {
       // A simulator is outside the engine's group. From inside it, the run would not see the simulator wait for a CPU.
       if (!real.simulator) joinEngine()
       const epoch = heldEpoch(real.name)
-      requireFree(real.name, epoch)
-      // Taking a shared lab has healed it, and the containers of a compose file may be new.
-      if (epoch === undefined && !real.compose) requireNoEarlierFaults(real.name)
+      const places = await placesOf(real)
+      requireFree(real.name, places, epoch)
+      // The containers of a compose file may be new.
+      if (!real.compose) await requireNoEarlierFaults({ name: real.name, places, isShared: epoch !== undefined })
       // A real cluster stays as it is. Only what Haywire has added to a user's containers is removed.
       const attached = await attach(real, { say, signal })
       const down = async (): Promise<void> => attached[Symbol.asyncDispose]()

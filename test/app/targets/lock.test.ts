@@ -4,8 +4,11 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { dropDeadHold, endHolders } from '../../../app/targets/lock.ts'
+import { dropDeadHold, endHolders, holdCluster } from '../../../app/targets/lock.ts'
 import { identityOf } from '../../../harness/host/process-identity.ts'
+import type { TargetNode } from '../../../harness/target/target.ts'
+import { stateHome } from '../../doomed.ts'
+import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { localShell } from '../../local-shell.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 
@@ -47,4 +50,22 @@ test('a lock on a node is taken from a run whose sessions have outlived it', asy
   expect(await localShell.run(endHolders(lock))).toMatchObject({ code: 0, stderr: '' })
   expect(await ended).toEqual([null, 'SIGKILL'])
   expect(existsSync(lock)).toBe(true)
+})
+
+function hold(name: string, host: string, port: number, epoch?: number): Promise<AsyncDisposable> {
+  const ssh = { host, port, user: 'admin' }
+  const node: TargetNode = { name: 'a', addresses: { public: host }, ssh, console: { prompt: '>' } }
+  const target = { ...memoryTarget, name, twin: false, nodes: [node] }
+  return holdCluster({ target, run: `on-${name}`, runDir: '/runs', epoch }, new MemoryCluster())
+}
+
+test('a node is locked whatever its target and its host are called, until its run ends', async () => {
+  stateHome(temporaryFolder())
+  const first = await hold('lab', '127.0.0.1', 2201, 1)
+  await expect(hold('copy', 'localhost', 2201, 2)).rejects.toThrow(
+    'the cluster copy shares a node with lab, which is locked by another run: on-lab',
+  )
+  await using _other = await hold('other', '127.0.0.1', 2202)
+  await first[Symbol.asyncDispose]()
+  await using _copy = await hold('copy', 'localhost', 2201)
 })
