@@ -283,8 +283,13 @@ function concerning(target: Target, checkNames: string[], meets: (need: string) 
 }
 
 /** Whether the scenario upgrades the target's nodes irreversibly. */
-export function upgradesForGood({ upgrade }: Target, { needs }: Pick<Scenario, 'needs'>): boolean {
+export function upgradesForGood({ upgrade }: Pick<Target, 'upgrade'>, { needs }: Pick<Scenario, 'needs'>): boolean {
   return needs.includes('upgrade') && upgrade !== undefined && 'forGood' in upgrade
+}
+
+/** Whether the scenario takes the whole cluster apart. A wipe hits one node. */
+export function dismantles({ destroys, needs }: Pick<Scenario, 'destroys' | 'needs'>): boolean {
+  return destroys !== undefined && !needs.includes('wipe')
 }
 
 /** Whether the scenario requires the capability, or uses it if available. */

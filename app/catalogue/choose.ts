@@ -1,4 +1,6 @@
 // Chooses and orders the scenarios of a run. Destructive ones and the hand-back run last, and only on request.
+import type { Target } from '../../harness/target/target.ts'
+import { upgradesForGood } from './capabilities.ts'
 import { catalogue, chooseScenarios, namedSingly, type CatalogueEntry } from './catalogue.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
@@ -20,12 +22,12 @@ export interface ScenarioSelection {
 }
 
 /**
- * `real` is the name of a real cluster, and undefined for a twin, which may be destroyed. Throws ExitError 2 if a
+ * `real` is undefined for a twin, which may be destroyed. Throws ExitError 2 if a
  * scenario that was named cannot run.
  */
 export async function chooseFor(
   names: string[],
-  { system, real }: { system: string; real: string | undefined },
+  { system, real }: { system: string; real: Pick<Target, 'name' | 'upgrade'> | undefined },
   {
     handBack = false,
     destroy = false,
@@ -56,10 +58,8 @@ export async function chooseFor(
       `${closing.id} cannot run by itself: add ${closing.onlyWith ?? ''} to a run of other scenarios`,
     )
   const named = namedSingly(names)
-  const destroying =
-    named.length > 0
-      ? (planned ?? (await chooseScenarios(named, system))).findLast(({ destroys }) => destroys)
-      : undefined
+  const harms = (scenario: CatalogueEntry): boolean => needsDestroy(real ?? {}, scenario)
+  const destroying = named.length > 0 ? (planned ?? (await chooseScenarios(named, system))).findLast(harms) : undefined
   const destroyer = displayId('scenario', destroying?.id ?? '')
   if (destroying?.destroys === 'for good' && handBack)
     throw new ExitError(exitCodes.usage, `${destroyer} leaves no cluster to hand back: run it without --hand-back`)
@@ -68,14 +68,17 @@ export async function chooseFor(
   if (destroying && real !== undefined && !destroy)
     throw new ExitError(
       exitCodes.usage,
-      `${destroyer} ${damageOf(destroying)}: to run it on ${real}, ` +
+      `${destroyer} ${damageOf(destroying)}: to run it on ${real.name}, ` +
         (queued ? 'reserve that cluster and use `haywire run --destroy`' : 'add --destroy'),
     )
   const chosen = all.filter(
-    ({ destroys }) =>
-      !destroys ||
+    scenario =>
+      !harms(scenario) ||
       ((real === undefined || destroy) &&
-        !((handBack || soak || (keep && real === undefined && named.length === 0)) && destroys === 'for good')),
+        !(
+          (handBack || soak || (keep && real === undefined && named.length === 0)) &&
+          scenario.destroys === 'for good'
+        )),
   )
   if (real !== undefined && repeat > 1 && chosen.some(({ destroys }) => destroys === 'for good'))
     throw new ExitError(
@@ -86,9 +89,18 @@ export async function chooseFor(
   return handBack ? [...chosen, await handingBack(system)] : chosen
 }
 
+/** Whether no heal could undo what the scenario does to this real cluster. */
+export function needsDestroy(
+  real: Pick<Target, 'upgrade'>,
+  scenario: Pick<CatalogueEntry, 'needs' | 'destroys'>,
+): boolean {
+  return scenario.destroys !== undefined || upgradesForGood(real, scenario)
+}
+
 /** Why a scenario needs --destroy. */
 export function damageOf({ needs }: Pick<CatalogueEntry, 'needs'>): string {
-  return needs.includes('wipe') ? "deletes a standby's data" : 'destroys the cluster'
+  if (needs.includes('wipe')) return "deletes a standby's data"
+  return needs.includes('upgrade') ? 'upgrades the nodes irreversibly' : 'destroys the cluster'
 }
 
 async function handingBack(system: string): Promise<CatalogueEntry> {

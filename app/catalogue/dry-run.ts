@@ -6,7 +6,7 @@ import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { runAction } from '../../harness/scenario/source-steps.ts'
 import { faultKinds, systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
-import { lackingFor } from './capabilities.ts'
+import { dismantles, lackingFor } from './capabilities.ts'
 import { displayId, resolveId } from '../../harness/history/stored-ids.ts'
 import { withStatedLimits } from '../../harness/scenario/stated-limits.ts'
 import { addSourceSteps } from './add-source-steps.ts'
@@ -94,8 +94,8 @@ async function hazardIn(target: Target, scenario: Scenario): Promise<string | un
 }
 
 async function tooMuchOf(target: Target, scenario: Scenario): Promise<string | undefined> {
-  const allowed = `the target ${target.name} may lose only one node at a time (\`blastRadius\` in its file)`
-  if (scenario.destroys && !scenario.needs.includes('wipe')) return `${allowed}, and this scenario destroys the cluster`
+  const allowed = `the target ${target.name} may lose only one node at a time (\`blastRadius: full-outage\` allows more)`
+  if (dismantles(scenario)) return `${allowed}, and this scenario destroys the cluster`
   const broken = await dryRun(target, scenario)
   return broken.length > 1 || broken.length === target.nodes.length
     ? `${allowed}, and this scenario breaks ${broken.join(' and ')}${broken.length > 1 ? ' at once' : ', the only node'}`

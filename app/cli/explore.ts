@@ -12,6 +12,7 @@ import { isDecided, sayFaults, type Exploration } from '../explore/exploration.t
 import { runsDir } from '../project.ts'
 import { holdLab } from '../run/hold-lab.ts'
 import { listenForInterrupts } from '../run/interrupts.ts'
+import { withoutOutageConsent } from '../targets/blast-radius.ts'
 import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { twins } from '../targets/twins.ts'
 import { buildName, collect, minutes, positiveInteger } from './options.ts'
@@ -121,7 +122,7 @@ export function resolveArguments(
         'Haywire will repeatedly power off its nodes and partition its network. ' +
         `Confirm with --yes ${target.real.name}.`,
     )
-  return { target, defects }
+  return { target: withoutOutageConsent(target), defects }
 }
 
 function exitCodeOf({ kept: { found, tried } }: Exploration): ExitCode {

@@ -114,7 +114,7 @@ async function up(
       return
     }
     const file = resolve(options.out ?? `target-${lab}.yaml`)
-    const asReal = { ...target, twin: false }
+    const asReal = { ...target, twin: false, mayLose: 'the service' as const }
     writeFileSync(file, targetFileText(asReal), { mode: 0o600 })
     if (options.json)
       process.stdout.write(`${JSON.stringify({ name: lab, targetFile: file, target: asReal, password }, null, 2)}\n`)

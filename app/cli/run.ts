@@ -3,7 +3,7 @@ import { Command, Option } from 'commander'
 import { systemOf } from '../../harness/systems/index.ts'
 import { openScreen } from '../../reports/terminal/screen.ts'
 import { namedSingly, requireKnownLimits, systemsCalled, type CatalogueEntry } from '../catalogue/catalogue.ts'
-import { askedOfTwin } from '../catalogue/capabilities.ts'
+import { askedOfTwin, dismantles } from '../catalogue/capabilities.ts'
 import { chooseFor, leftOut, type ScenarioSelection } from '../catalogue/choose.ts'
 import { byConsent } from '../catalogue/consent.ts'
 import { checkDefects, checkNames, readDefect, type Defect } from '../catalogue/defect.ts'
@@ -16,6 +16,7 @@ import { listenForInterrupts } from '../run/interrupts.ts'
 import { workers, workersFor } from '../run/worker-count.ts'
 import { earlierTimes, shard, shareOf } from '../run/shard.ts'
 import type { Part } from '../run/run-parts.ts'
+import { withoutOutageConsent } from '../targets/blast-radius.ts'
 import { variantFor, partsFor } from '../targets/variant.ts'
 import { requireServices } from '../targets/compose/require-services.ts'
 import { openTarget, type OpenTarget } from '../targets/open-target.ts'
@@ -91,7 +92,7 @@ export function runCommand(): Command {
     .option('--pause', 'wait for Enter before each fault and after each result, for live demos')
     .option('--keep', 'leave the twin running; skips scenarios that destroy it, unless you name them')
     .option('--hand-back', 'at the end, fail back to the original primary; skips scenarios that destroy the cluster')
-    .option('--destroy', 'on a real cluster, also run destructive scenarios that take the cluster apart')
+    .option('--destroy', 'on a real cluster, also run scenarios that cannot be undone')
     .option('--short', 'run only the smoke tests')
     .option(
       '--shard <part>',
@@ -278,10 +279,11 @@ export async function resolveArguments<T extends Choosing>(
   await requireKnownLimits(Object.keys(usual.described.bounds), usual.system)
   const chosen = await chooseFor(
     names,
-    { system: usual.system, real: usual.real?.name },
+    { system: usual.system, real: usual.real },
     { ...options, planned: cases?.scenarios },
   )
-  const { allowed: all, withheld } = await byConsent(chosen, cases ? [] : names, usual.real)
+  const { allowed: all, withheld } = await byConsent(chosen, names, cases ? undefined : usual.real)
+  const hasConsent = (cases ? (options.case ?? []) : namedSingly(names)).length > 0 || all.some(dismantles)
   const without = resolveChecks(
     options.without,
     usual.system,
@@ -289,7 +291,16 @@ export async function resolveArguments<T extends Choosing>(
   )
   const { expectedFailures: file } = options
   const expectedFailures = file === undefined ? undefined : await readExpectedFailures(file, usual.described, chosen)
-  return { options, usual, names, defects, all, withheld, without, expectedFailures }
+  return {
+    options,
+    usual: hasConsent ? usual : withoutOutageConsent(usual),
+    names,
+    defects,
+    all,
+    withheld,
+    without,
+    expectedFailures,
+  }
 }
 
 /** Throws ExitError 2 unless the user confirmed a real cluster with --yes. */

@@ -60,7 +60,8 @@ export async function explore(options: ExploreOptions): Promise<{ record: Explor
   try {
     const possible = kindsFor(found, record.kept.faultSet ?? 1)
     const all = sequences(possible, described.nodes.length)
-    await tryAll({ ...options, record, possible, all, player: new Player(options) })
+    const limited = { ...options, target: { ...target, described: { ...described, mayLose: found.mayLose } } }
+    await tryAll({ ...limited, record, possible, all, player: new Player(limited) })
     record.end(interrupts.interrupted.aborted ? 'interrupted' : undefined)
     return { record }
   } catch (stopped) {

@@ -8,6 +8,7 @@ import { whyReturnUnseen } from '../../harness/systems/hazards.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { healthOfNodes } from '../../harness/systems/shared/health.ts'
 import { milliseconds } from '../../harness/time/duration.ts'
+import { dismantles } from '../catalogue/capabilities.ts'
 import type { Session } from './session.ts'
 import { settlesWithin } from './steady.ts'
 
@@ -21,7 +22,7 @@ export class Returns {
   constructor(scenario: Scenario, session: Session) {
     this.#scenario = scenario
     this.#session = session
-    this.areAwaited = !session.context.target.twin && (!scenario.destroys || scenario.needs.includes('wipe'))
+    this.areAwaited = !session.context.target.twin && !dismantles(scenario)
   }
 
   /** Throws if the return of a node could not be seen. A dry run finds that earlier, but a test has none. */

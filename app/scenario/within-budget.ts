@@ -7,7 +7,7 @@ import type { Target } from '../../harness/target/target.ts'
 import { either } from '../../harness/time/deadline.ts'
 import { longestMs } from '../../harness/time/duration.ts'
 import { remainingChangesIn } from '../../reports/verdict/remaining-changes.ts'
-import { upgradesForGood } from '../catalogue/capabilities.ts'
+import { needsDestroy } from '../catalogue/choose.ts'
 import { stoppedByHaywire, unfinished, type ScenarioResult } from './result.ts'
 import type { Session } from './session.ts'
 
@@ -26,7 +26,7 @@ export function mustFinish(scenario: Scenario, target: Target): boolean {
 }
 
 function isIrreversible(scenario: Scenario, target: Target): boolean {
-  return !target.twin && (scenario.destroys !== undefined || upgradesForGood(target, scenario))
+  return !target.twin && needsDestroy(target, scenario)
 }
 
 export async function withinBudget(

@@ -2,6 +2,7 @@
 import type { TestContext } from 'vitest'
 import type { ScenarioOptions } from '../../harness/scenario/define.ts'
 import type { ScenarioContext } from '../../harness/scenario/context.ts'
+import { withoutOutageConsent } from '../targets/blast-radius.ts'
 import { withoutHidden } from '../targets/console-secrets.ts'
 import { openContent, openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { startTestRun, testRuns, type TestRun } from './test-run.ts'
@@ -59,7 +60,7 @@ function targetOf(options: FixtureOptions, testFile: string): OpenTarget {
   }
   const target = openTarget(options.target)
   const name = target.real?.name
-  if (name === undefined || options.yes === name) return target
+  if (name === undefined || options.yes === name) return withoutOutageConsent(target)
   throw new Error(`${name} is a real cluster, and the test will inject faults into it. Confirm with yes: '${name}'.`)
 }
 

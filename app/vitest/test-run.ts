@@ -8,6 +8,7 @@ import { messageOf } from '../../harness/text/error-text.ts'
 import { openScreen } from '../../reports/terminal/screen.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
 import { requireKnownLimits, type CatalogueEntry } from '../catalogue/catalogue.ts'
+import { damageOf, needsDestroy } from '../catalogue/choose.ts'
 import { mistakesInOptions } from '../catalogue/mistakes.ts'
 import { perSystem } from '../catalogue/per-system.ts'
 import { makeRunFolder } from '../run/folder.ts'
@@ -57,6 +58,8 @@ export async function startTestRun(target: OpenTarget, options: TestOptions): Pr
   if (mistakes.length > 0) throw new Error(mistakes.join('\n'))
   const found = perSystem(definition, 'test').find(({ system }) => system === target.system)
   if (!found) throw new Error(`${displayId('system', target.system)} does not support this kind of scenario`)
+  if (target.real && needsDestroy(target.real, found))
+    throw new Error(`the test ${damageOf(found)}: write it as a scenario, and use \`haywire run --destroy\``)
   await requireKnownLimits(Object.keys(target.described.bounds), target.system)
 
   const runDir = makeRunFolder({ name: 'test', out: options.out })

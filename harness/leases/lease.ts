@@ -154,7 +154,7 @@ export class Leases {
     if (this.#options.access.target.mayLose === 'one node' && broken.length > 1)
       throw new Error(
         `${fault.title}: not injected, because ${broken.join(' and ')} would be broken at once, ` +
-          'and the target may lose only one node at a time',
+          'and the target may lose only one node at a time (`blastRadius: full-outage` allows more)',
       )
     const { access, kinds, pace } = this.#options
     const lengthMs = length

@@ -23,6 +23,8 @@ export function portableOf(definition: ScenarioDefinition, id: PortableScenario[
     checks: checks.map(check => (typeof check === 'string' ? check : check.name)),
     body(driver) {
       const t = { ...contextOf(driver), ...(!needs.includes('wipe') && { wipeNode: refuseWipe }) }
+      const { upgrade } = t.cluster.target
+      if (upgrade && !('back' in upgrade) && !needs.includes('upgrade')) t.upgrade = refuseUpgrade
       const turn = (): Promise<void> => definition.body(t)
       return eachPrimary && driver.forEachPrimary ? driver.forEachPrimary(turn) : turn()
     },
@@ -32,4 +34,8 @@ export function portableOf(definition: ScenarioDefinition, id: PortableScenario[
 /** Only a scenario that needs `wipe` requires `--destroy` on a real cluster. */
 function refuseWipe(): never {
   throw new Error("t.wipeNode() deletes data, so the scenario has to declare it: add `needs: ['wipe']`")
+}
+
+function refuseUpgrade(): never {
+  throw new Error("t.upgrade() cannot be undone here, so the scenario has to declare it: add `needs: ['upgrade']`")
 }

@@ -1,6 +1,7 @@
 // The arguments of a command that runs a test plan: the plan's file and `--case`.
 import type { CatalogueEntry } from '../../catalogue/catalogue.ts'
-import { lacksConsent } from '../../catalogue/consent.ts'
+import { lackingFor } from '../../catalogue/capabilities.ts'
+import { lacksConsent, lacksOutageConsent } from '../../catalogue/consent.ts'
 import { isPlanFile, testPlanOf, withTestPlan } from '../../catalogue/test-plan/in-run.ts'
 import { withMakers } from '../../catalogue/test-plan/shared-data.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -46,6 +47,12 @@ export async function casesAskedFor(
       refuse(
         `the case ${casesOf(scenario)} may crash a kernel or step a clock: ` +
           `allow that with \`capabilities.kernel: true\` in ${target}, or choose other cases with --case`,
+      )
+    const isNamed = scenario.testPlan?.cases.some(id => asked.includes(id))
+    if (usual.real && !isNamed && !lackingFor(usual.real, scenario) && (await lacksOutageConsent(usual.real, scenario)))
+      refuse(
+        `the case ${casesOf(scenario)} breaks several nodes at once: ` +
+          `allow that with \`blastRadius: full-outage\` in ${target}, or name the cases to run with --case`,
       )
     if (asked.length > 0 && scenario.testPlan?.cases[1] !== undefined)
       process.stderr.write(`the cases ${casesOf(scenario)} continue each other, so they run together\n`)

@@ -5,6 +5,7 @@ import { count } from '../../../reports/say.ts'
 import { requireKnownLimits } from '../../catalogue/catalogue.ts'
 import { withFullPowerControl } from '../../catalogue/capabilities.ts'
 import { chooseFor } from '../../catalogue/choose.ts'
+import { withDefaultBlastRadius } from '../../catalogue/consent.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { requireServices } from '../../targets/compose/require-services.ts'
 import { attach, type AttachOptions } from '../../targets/containers/attach.ts'
@@ -119,7 +120,7 @@ async function testTarget(target: Target, file: string, options: Options, print:
   }
   // A run uses only the labels that are in the file.
   const { words, unwatched } = accept ? accepted : { words: {}, unwatched: uncheckedBy(readings) }
-  const scenarios = await chooseFor([], { system: target.system, real: target.name }, {})
+  const scenarios = await chooseFor([], { system: target.system, real: target }, {})
   // If the root shell works and only a program is missing, a run can do without that program.
   const first = broken
     .filter(({ what, programs }) => what === 'console' || what === 'pages' || (what === 'root' && !programs))
@@ -128,7 +129,7 @@ async function testTarget(target: Target, file: string, options: Options, print:
   // The node's other parts may work once its console does.
   const working = withoutBroken(
     withFullPowerControl({
-      ...target,
+      ...(target.compose ? target : withDefaultBlastRadius(target)),
       words: { ...target.words, ...words },
       unwatched: { ...target.unwatched, ...replacedIn(target), ...unwatched },
     }),

@@ -46,7 +46,7 @@ const asks: SetupQuestion<GenericTarget>[] = [
   },
   {
     key: 'onNodes.healthCheck',
-    asks: 'Health check: node command that exits 0 if the node and the cluster are healthy (optional)',
+    asks: 'Health check: node command that exits 0 if the node and the cluster are healthy (needed for faults)',
     usual: nothing,
     tried: (access, signal) => saidBy(access, 'whole', signal),
   },

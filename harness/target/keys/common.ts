@@ -99,7 +99,8 @@ export const identityKeys = {
     .meta({
       writtenAs: 'blastRadius',
       keywords: { 'one node': 'single-node', 'the service': 'full-outage' },
-      description: '`single-node` skips scenarios that break several nodes at once. Default: `full-outage`.',
+      description:
+        'Whether several nodes may break at once: `full-outage` or `single-node`. Default: only in scenarios that you name.',
     }),
 }
 

@@ -4,7 +4,9 @@ import { expect, test } from 'vitest'
 import { chooseFor, leftOut, type ScenarioSelection } from '../../../app/catalogue/choose.ts'
 
 const chosen = async (real: string | undefined, asked: ScenarioSelection, names: string[] = []): Promise<string[]> =>
-  (await chooseFor(names, { system: 'ssm', real }, asked)).map(({ id }) => id)
+  (await chooseFor(names, { system: 'ssm', real: real === undefined ? real : { name: real } }, asked)).map(
+    ({ id }) => id,
+  )
 
 test('a twin may be destroyed, last', async () => {
   const all = await chosen(undefined, {})
@@ -60,7 +62,7 @@ test('what is to be handed back is not destroyed', async () => {
 
 test('all scenarios for any cluster upgrade real peers for good only with --destroy', async () => {
   const of = async (names: string[], asked: ScenarioSelection) =>
-    (await chooseFor(names, { system: 'expressway', real: 'edge' }, asked)).map(({ id }) => id)
+    (await chooseFor(names, { system: 'expressway', real: { name: 'edge' } }, asked)).map(({ id }) => id)
   expect((await of(['any'], {})).filter(id => id.includes('upgrade'))).toEqual([])
   expect(await of(['any'], { destroy: true })).toContain('any/upgrade')
   await expect(of(['any', 'any/upgrade'], {})).rejects.toThrow('to run it on edge, add --destroy')

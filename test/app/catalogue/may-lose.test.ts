@@ -11,7 +11,8 @@ async function refused(id, more) {
   return refusedBy({ ...twinOf(scenario.system).described(), name: 'lab', ...more }, scenario)
 }
 
-const only = 'the target lab may lose only one node at a time (`blastRadius` in its file), and this scenario'
+const only =
+  'the target lab may lose only one node at a time (`blastRadius: full-outage` allows more), and this scenario'
 
 test.each([
   ['ssm/power-loss-of-the-active', undefined],

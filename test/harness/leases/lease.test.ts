@@ -69,7 +69,7 @@ test('where only one node may be lost, a second is not touched until the first i
   const first = await leases.inject(turn('a'))
   await leases.inject(turn('a'))
   await expect(leases.inject(turn('b'))).rejects.toThrow(
-    'turn b: not injected, because a and b would be broken at once, and the target may lose only one node at a time',
+    'turn b: not injected, because a and b would be broken at once, and the target may lose only one node at a time (`blastRadius: full-outage` allows more)',
   )
   expect(device.log.filter(step => step.endsWith('b'))).toEqual([])
   await first.heal()

@@ -74,7 +74,7 @@ test.each([
 
 test('a real cluster is wiped only with --destroy', async () => {
   const id = 'any/rejoin-with-empty-disk'
-  const real = { system: 'described', real: 'lab' }
+  const real = { system: 'described', real: { name: 'lab' } }
   await expect(chooseFor([id], real, {})).rejects.toThrow("deletes a standby's data: to run it on lab, add --destroy")
   expect((await chooseFor([], real, {})).map(scenario => scenario.id)).not.toContain(id)
   expect(await chooseFor([id], real, { destroy: true })).toMatchObject([{ id }])
