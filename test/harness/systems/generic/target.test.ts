@@ -67,10 +67,10 @@ test.each([
   expect(() => read(lines)).toThrow(why)
 })
 
-test('a file with only endpoints and power can lose all nodes; each command enables more', async () => {
+test('a file with only endpoints and power can inject nothing; each command enables more', async () => {
   const scenarios = await chooseScenarios([], 'described')
   const target = read(...bare, power)
-  expect((await reachOf(target, scenarios)).runs).toEqual(['any/loss-of-all'])
+  expect((await reachOf(target, scenarios)).runs).toEqual([])
   const additions = await additionsTo(target, scenarios)
   const adding = (key: string) => additions.find(({ things }) => things.some(thing => thing.includes(key)))
   expect(adding('`onNodes.isPrimary`')?.scenarios).toContain('any/loss-of-the-holder')
@@ -79,7 +79,7 @@ test('a file with only endpoints and power can lose all nodes; each command enab
     'any/kills-of-the-holder',
     'any/standby-services-killed',
   ])
-  expect(adding('`onNodes.healthCheck`')?.promises).toEqual(['cluster-converges'])
+  expect(adding('`onNodes.healthCheck`')?.scenarios).toContain('any/loss-of-all')
   expect(adding('`clientCommands.write`')?.promises).toContain('writes-stall-shorter-than-bound')
   expect(adding('`clientCommands.read`')?.promises).toEqual(['lists-are-current', 'no-acknowledged-record-lost'])
 })
