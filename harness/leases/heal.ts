@@ -374,7 +374,7 @@ export async function healLease(
       noted(() => journal.append({ type: 'lease', id, phase, by, detail }))
     if (fault.kind === stepChange && phase === 'proven-healed') {
       const notNeeded = said === undoNotNeeded || undefined
-      const title = sayUndone(fault, kind?.undo(fault.parameters, fault.node, id) ?? '', notNeeded)
+      const title = sayUndone(kind?.undo(fault.parameters, fault.node, id) ?? '', notNeeded)
       const step = { step: `undo#${id}`, stage: by === 'harness' ? 'heal' : 'judge', title, undoes: id, notNeeded }
       noted(() => history.append({ type: 'step', phase: 'end', ...step, observed: byWhom + detail }))
     }
@@ -388,6 +388,7 @@ export async function healLease(
         phase,
         detail: `${byWhom}${detail}`,
         ...(tookMs !== undefined && { tookMs }),
+        ...(said === undoNotNeeded && { undoNotRun: kind?.undo(fault.parameters, fault.node, id, access.target) }),
       }),
     )
   }
@@ -439,11 +440,10 @@ export async function healLease(
   }
 }
 
-function sayUndone({ parameters }: Fault, undo: string, notNeeded = false): string {
-  if (notNeeded) return message('step.undo-not-needed', 'Not run, because the proof shows no change: {undo}', { undo })
-  return 'proof' in (parameters as object)
-    ? message('step.undone-proven', 'Undone afterwards, as the proof shows: {undo}', { undo })
-    : message('step.undone-unproven', 'Undone afterwards, unproven: {undo}', { undo })
+function sayUndone(undo: string, notNeeded = false): string {
+  return notNeeded
+    ? message('step.undo-not-needed', 'Not run, because the proof shows no change: {undo}', { undo })
+    : message('step.undone-proven', 'Undone afterwards, as the proof shows: {undo}', { undo })
 }
 
 /** The proof may wait for a service that went down with the fault, and another may need what the proof waits for. */

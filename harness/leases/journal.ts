@@ -152,7 +152,7 @@ export interface JournalState {
 /** The kind of lease that a step with an `undo` has. */
 export const stepChange = 'step-change'
 
-/** What the heal of such a lease returns if its proof has kept the undo from running. */
+/** What the heal of such a lease, or of a user's fault, returns if its proof has kept the undo from running. */
 export const undoNotNeeded = 'not needed'
 
 export class Journal {

@@ -1,4 +1,4 @@
-// The changes that the steps of a run have made, or may have made, and that Haywire has not undone.
+// The changes that the steps and faults of a run have made, or may have made, and that Haywire has not undone.
 import type { StepEvent } from '../../harness/history/history.ts'
 import type { Outline } from '../../harness/history/outline.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
@@ -32,8 +32,12 @@ export const whyItRemains = {
   ),
 }
 
-/** In the order in which they were made. The guardian undoes a change after the end of its scenario. */
 export function remainingChangesIn(outline: Outline): RemainingChange[] {
+  return [...changesOfSteps(outline), ...changesOfFaults(outline)]
+}
+
+/** In the order in which they were made. The guardian undoes a change after the end of its scenario. */
+function changesOfSteps(outline: Outline): RemainingChange[] {
   const steps = outline.filter(event => event.type === 'step')
   const passed = passedIn(outline)
   return steps.flatMap(({ step, phase, change }, index) => {
@@ -56,6 +60,20 @@ export function remainingChangesIn(outline: Outline): RemainingChange[] {
       ...(!passed.has(scenario) && { notPassed: true as const }),
       ...(end?.change?.withheld && { withheld: true as const }),
     }
+  })
+}
+
+/** A fault that no proof has shown may be half made, or its proof may be wrong. */
+function changesOfFaults(outline: Outline): RemainingChange[] {
+  return outline.flatMap(event => {
+    if (event.type !== 'fault' || event.undoNotRun === undefined) return []
+    const { id, fault: what, node, undoNotRun: undo } = event
+    const before = outline.slice(
+      0,
+      outline.findIndex(one => one.type === 'fault' && one.id === id),
+    )
+    const { scenario = '' } = before.findLast(one => one.type === 'scenario') ?? {}
+    return { scenario, what, node, why: 'uncertain', undo, notPassed: true }
   })
 }
 

@@ -43,6 +43,7 @@ export const faultEvent = z
       .number()
       .optional()
       .describe('With proven or healed: how many milliseconds before this event the injection or the heal began.'),
+    undoNotRun: z.string().optional().describe("With proven-healed: the user's undo, if no proof had shown a change."),
     description: z.string().optional().describe('With requested, for a user-defined fault: what it does.'),
     effect: z.enum(effects).optional().describe('With requested: what it does to its node.'),
     mechanism: z.enum(mechanisms).optional().describe('With requested, for some kinds: how it has that effect.'),

@@ -5,6 +5,8 @@ import { expect, test } from 'vitest'
 import { defineFault } from '../../../../../harness/custom/define-fault.ts'
 import { needsPerson } from '../../../../../harness/fault.ts'
 import { customKind, type CustomFault } from '../../../../../harness/faults/custom.ts'
+import { readHistory } from '../../../../../harness/history/history.ts'
+import { outlineOf } from '../../../../../harness/history/outline.ts'
 import { healRun, tasksForPerson } from '../../../../../harness/leases/heal.ts'
 import { leftOpen } from '../../../../../harness/leases/journal.ts'
 import { Leases } from '../../../../../harness/leases/lease.ts'
@@ -12,6 +14,7 @@ import { attend } from '../../../../../harness/person.ts'
 import { targetFault } from '../../../../../harness/systems/generic/operations/faults.ts'
 import { accessTo, faultKinds } from '../../../../../harness/systems/index.ts'
 import { aborted } from '../../../../../harness/time/deadline.ts'
+import { remainingChangesIn } from '../../../../../reports/verdict/remaining-changes.ts'
 import { runFiles } from '../../../../run-files.ts'
 import { until } from '../../../../until-end.ts'
 import { faultContract } from '../../../faults/contract.ts'
@@ -117,6 +120,15 @@ test('the guardian keeps the lease of a person who may still be on the way to th
   expect((await healRun({ ...parts, by: 'guardian' })).left).toEqual([expect.stringContaining('may still be doing it')])
   expect(leftOpen(journal.read())).toEqual(['cable on n1'])
   await leases.healAll()
+})
+
+test('a fault that no proof has shown is listed instead of undone', async () => {
+  const { parts, fault, folder } = lab("do: { clientCommand: 'true' }, undo: { clientCommand: rm link }")
+  await expect(new Leases({ ...parts, kinds: impatientKinds }).inject(fault)).rejects.toThrow('not proven')
+  expect(existsSync(join(folder, 'link'))).toBe(true)
+  expect(remainingChangesIn(outlineOf(readHistory(join(folder, 'history.jsonl'))))).toMatchObject([
+    { what: 'cable', node: 'n1', why: 'uncertain', undo: 'for n1: on the test host: rm link' },
+  ])
 })
 
 test('a node that a fault has left powered off is powered on at the heal', async () => {
