@@ -5,7 +5,7 @@ import { complaintIn, rejectionIn } from '../access/console/errors.ts'
 import { doubtOfSilence } from '../access/console/output.ts'
 import { goesToShell } from '../source.ts'
 import type { TargetNode } from '../target/target.ts'
-import { asWords } from './encoding/console.ts'
+import { asArgument, asWords } from './encoding/console.ts'
 import type { Source } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, variablesAt, type Place } from './placeholders.ts'
@@ -31,7 +31,8 @@ export async function readVerbatim(
   // A product whose login leads straight to root's prompt has a Unix shell, which gets the whole script at once.
   const isScript = access.target.system !== 'described' && node.console.prompt === '#' && !node.console.entry
   const written = isScript && exitCode !== 'any' ? stoppingAtFailure(command) : command
-  const line = isForShell ? `env ${variables.join(' ')} sh -c ${quote(command)}` : filledIn(written, place, asWords)
+  const typed = isAction ? asArgument : asWords
+  const line = isForShell ? `env ${variables.join(' ')} sh -c ${quote(command)}` : filledIn(written, place, typed)
   const {
     code,
     stdout,
@@ -42,7 +43,7 @@ export async function readVerbatim(
     otherReadings = [],
   } = await access.console(node.name).run(line.trim(), {
     ...(!isForShell && { verbatim: true }),
-    answers: answersFrom(source.answers).map(one => ({ ...one, text: filledIn(one.text, place, asWords) })),
+    answers: answersFrom(source.answers).map(one => ({ ...one, text: filledIn(one.text, place, typed) })),
     newSession: isAction,
     isHeal,
     hasProof,

@@ -322,6 +322,19 @@ describe('on a console', () => {
     expect(received).toEqual([])
   })
 
+  test.for([
+    ['nightly', 'backup delete $HAYWIRE_VALUE_V', ['backup delete nightly']],
+    ['nightly 2', 'backup delete $HAYWIRE_VALUE_V', []],
+    ['nightly 2', 'backup delete "old" $HAYWIRE_VALUE_V "now"', []],
+    ['nightly 2', 'backup delete "$HAYWIRE_VALUE_V"', ['backup delete "nightly 2"']],
+  ] as const)('with the name %j, the action %j types %j', async ([name, command, typed]) => {
+    const { t, ended, received } = await gateway([])
+    await t.read({ clientCommand: `echo ${name}` }, { name: 'v' })
+    const result = await ended(t.run({ command, expect: done }, { on: 'a' }))
+    expect(result).toMatch(typed.length > 0 ? /^pass/ : /^unknown: .*has a space.* Write "\$HAYWIRE_VALUE_V"/)
+    expect(received).toEqual(typed)
+  })
+
   test('an unknown error message does not prove the undo', async () => {
     const replies = {}
     const { t, heal } = await gateway(['admin'], replies)
