@@ -17,7 +17,7 @@ import type { Case, Step, TestPlan } from './schema.ts'
 import { withMakers } from './shared-data.ts'
 import { titleOf } from './titles.ts'
 import { firstServiceWarning } from './services.ts'
-import { warningFor } from './since.ts'
+import { whyStartIsUnclear } from './since.ts'
 
 /** The scenarios of the cases `asked`, or else of all. The whole file must be valid. Throws ExitError 2. */
 export async function loadTestPlan(path: string, target: Target, asked: string[] = []): Promise<CatalogueEntry[]> {
@@ -27,6 +27,7 @@ export async function loadTestPlan(path: string, target: Target, asked: string[]
   for (const [name, fault] of Object.entries(plan.faults ?? {}))
     for (const [keys, what] of unknownMachinesIn(fault, target))
       mistakes.push({ path: ['faults', name, ...keys], what })
+  mistakes.push(...unclearStarts(plan))
   const compiled = new Map<Case, CatalogueEntry>()
   for (const chain of chainsOf(plan)) {
     try {
@@ -68,10 +69,21 @@ async function unusedLimits(plan: TestPlan, { system }: Target): Promise<Mistake
   return stated.filter(({ id }) => !known.includes(id)).map(({ path }) => ({ path, what }))
 }
 
+function unclearStarts(plan: TestPlan): Mistake[] {
+  return chainsOf(plan).flatMap(chain => {
+    const all = chain.flatMap(({ steps = [] }) => steps)
+    return chain.flatMap(testCase =>
+      (testCase.steps ?? []).flatMap((step, index) => {
+        const what = whyStartIsUnclear(step, all.slice(0, all.indexOf(step)))
+        const path = ['cases', `${plan.cases.indexOf(testCase)}`, 'steps', `${index}`, 'within']
+        return what === undefined ? [] : { path, what }
+      }),
+    )
+  })
+}
+
 function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undefined, target: Target): PlannedCase {
   const { limits, faults } = plan
-  const chain = chainsOf(plan).find(cases => cases.includes(testCase))
-  const chainSteps = chain?.flatMap(one => one.steps ?? []) ?? []
   const { id, title = scenario?.title ?? id, expected, covers = [], notApplicable, steps = [] } = testCase
   const ownCode = testCase.scenario && scenario && isAbsolute(scenario.file) ? readFileSync(scenario.file, 'utf8') : ''
   const stated = Object.entries({ ...limits, ...testCase.limits }).toSorted(([a], [b]) => a.localeCompare(b))
@@ -94,8 +106,7 @@ function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undef
       number: index + 1,
       title: titleOf(step),
       expected: step.expected,
-      warning:
-        warningFor(step, chainSteps.slice(0, chainSteps.indexOf(step)), testCase) ?? firstServiceWarning(step, target),
+      warning: firstServiceWarning(step, target),
       digest: digests[index],
     })),
   }

@@ -82,7 +82,7 @@ const step = z
       .refine(typed => /^(?:step|(?:fault|heal)(?:\s+\S.*)?)$/i.test(typed), sinceForms)
       .meta({ textKind: 'name' })
       .describe(
-        'From when `within` counts: `fault NAME`, `heal NAME`, or `step` (default). Without a name, the latest.',
+        'From when `within` counts: `fault NAME`, `heal NAME`, or `step`. Without a name, the latest. Required after a fault or heal.',
       ),
     service: z
       .enum(['moves', 'stays', 'recovers', 'may-stop'])

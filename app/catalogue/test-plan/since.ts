@@ -1,8 +1,7 @@
-// Finds the fault or heal from which a step's `within` counts, and warns of a `within` that would measure nothing.
+// Finds the fault or heal from which a step's `within` counts, and refuses a `within` without a clear start.
 import type { Since } from '../../../harness/scenario/source-steps.ts'
-import { parseAmount } from '../../../harness/units.ts'
 import { spelt, unknownName } from './mistake.ts'
-import type { Case, Step } from './schema.ts'
+import type { Step } from './schema.ts'
 import { rebootName } from '../../../harness/history/vocabulary.ts'
 
 export interface Origin {
@@ -34,17 +33,6 @@ export function originOf({ since = 'step' }: Step, earlier: readonly Step[]): Or
   return { action, step, fault: name === undefined ? undefined : fault }
 }
 
-/** Whether the expected result says that its `within` counts from the heal before it. A pass must then show that. */
-export function countsFromHeal(step: Step, { steps = [], expected }: Case): boolean {
-  const { within, since, remember, as, on = [] } = step
-  const healed = steps[steps.indexOf(step) - 1]?.heal
-  if (!within || !healed || (since ?? remember ?? as) || !on.every(name => spelt(name, healed))) return false
-  const [, stated] = statedLimit.exec(step.expected ?? expected ?? '') ?? []
-  return stated !== undefined && parseAmount(stated, 'ms') === parseAmount(within, 'ms')
-}
-
-const statedLimit = /\bwithin ([\d.]+ ?[a-z]+) (?:of|after) (?:its (?:start|restart|power-on)|the heal)\b/i
-
 /** The words by which a later step may refer to this step's fault. */
 export function faultNamesOf({ as, fault, on }: Step): string[] {
   return [as, fault, on?.length === 1 ? on[0] : undefined].flatMap(name => name ?? [])
@@ -57,14 +45,9 @@ export function isHealedNext(fault: Step, steps: readonly Step[]): boolean {
 }
 
 /** Set if Haywire waits for the cluster between the last action and the start of this step's `within`. */
-export function warningFor(timed: Step, earlier: readonly Step[], testCase: Case): string | undefined {
-  const { within, since, remember } = timed
-  if (!within || since || remember) return undefined
-  if (countsFromHeal(timed, testCase))
-    return (
-      `\`within: ${within}\` alone would not measure the time since the heal. It counts from the heal here, as the ` +
-      'expected result says. To confirm that, add `since: heal`. Otherwise add `since: step`.'
-    )
+export function whyStartIsUnclear(timed: Step, earlier: readonly Step[]): string | undefined {
+  const { within, since, check, compare } = timed
+  if (!within || since || !(check ?? compare)) return undefined
   const index = earlier.findLastIndex(({ fault, heal }) => fault ?? heal)
   const [last, ...later] = index < 0 ? [] : earlier.slice(index)
   if (!last) return undefined
@@ -75,8 +58,8 @@ export function warningFor(timed: Step, earlier: readonly Step[], testCase: Case
   if (later.some((step, at) => acts(step) && !isRecovery(at))) return undefined
   const named = earlier.findLast(one => one.as && one.fault && (last.heal ? spelt(one.as, last.heal) : one === last))
   return (
-    `\`within: ${within}\` does not measure the time since the ${action}, because Haywire first waits for the ` +
-    `cluster. To measure it, add \`since: ${action}${named ? ` ${named.as}` : ''}\`. Otherwise add \`since: step\`.`
+    `has no clear start, because Haywire waits for the cluster after the ${action}. ` +
+    `Add \`since: ${action}${named ? ` ${named.as}` : ''}\` to count from the ${action}, or \`since: step\` to count after that wait`
   )
 }
 

@@ -4,7 +4,7 @@ import { messageOf } from '../../../harness/text/error-text.ts'
 import type { Action } from './injections.ts'
 import { atKey, PlanMistake } from './mistake.ts'
 import type { Case, Step } from './schema.ts'
-import { countsFromHeal, originOf, type Origin } from './since.ts'
+import { originOf, type Origin } from './since.ts'
 
 export class TimedSteps implements Disposable {
   readonly #chain: readonly Case[]
@@ -60,8 +60,7 @@ export class TimedSteps implements Disposable {
   }
 
   #originOf(step: Step): Origin | undefined {
-    const timed = this.#chain.some(one => countsFromHeal(step, one)) ? { ...step, since: 'heal' } : step
-    return atKey('since', () => originOf(timed, this.#steps.slice(0, this.#steps.indexOf(step))))
+    return atKey('since', () => originOf(step, this.#steps.slice(0, this.#steps.indexOf(step))))
   }
 
   /** A name that is given again in between would be read with its former meaning. */

@@ -139,7 +139,7 @@ cases:
     steps:
       - { remember: name, from: { command: show config, extract: 'hostname (\\S+)' } }
       - { fault: stop, on: primary, as: old }
-      - { check: { command: show ha, expect: backup }, on: old, within: 1h }
+      - { check: { command: show ha, expect: backup }, on: old, within: 1h, since: step }
       - { do: { command: erase, expect: Done } }
       - { remember: erased, from: { command: show ha, only: Erased } }
   - { id: B, title: Failback, continues: true, steps: [{ heal: old }, { compare: name }] }

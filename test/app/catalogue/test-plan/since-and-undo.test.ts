@@ -19,9 +19,12 @@ test.for([
   [`${stop}; check: status; ${check}`, 'since: fault old'],
   [`${stop}; do: ./sync; ${check}`, undefined],
   [`${stop}; ${check}, since: step`, undefined],
+  [`${stop}; heal: old; ${check}, on: old, expected: Healthy within 5 s of its start`, 'since: heal old'],
+  [`${stop}; do: ./off, prove: ./is-off, within: 5s`, undefined],
   [check, undefined],
-] as const)('%s: the warning says %s', async ([steps, advice]) => {
-  expect(/warning: .*? add `(.*?)`/.exec(await planned(steps))?.[1]).toBe(advice)
+] as const)('%s: the refusal asks for %s', async ([steps, advice]) => {
+  const refusal = await planned(steps).then(() => undefined, String)
+  expect(refusal && /within: has no clear start, .* Add `(.*?)`/.exec(refusal)?.[1]).toBe(advice)
 })
 
 test.for([
@@ -34,16 +37,6 @@ test.for([
   [`${stop}; do: ./off, prove: ./is-off, undo: { command: ./on, on: switch }`, 'at the end, on switch: ./on'],
 ])('%s is planned', async ([steps, text]) => {
   expect(await planned(steps)).toContain(text)
-})
-
-test.for([
-  ['expected: Healthy within 5 s of its start', true],
-  ['expected: Healthy within 5 s of its start, since: step', false],
-  ['expected: Healthy within 60 s of its start', false],
-  ['expected: The page loads within 5 s', false],
-] as const)('with %s, the time counts from the heal: %s', async ([keys, isTimed]) => {
-  const text = await planned(`${stop}; heal: old; ${check}, on: old, ${keys}`)
-  expect(text.includes('counted from the heal in step 2')).toBe(isTimed)
 })
 
 test.for([

@@ -9,7 +9,7 @@ cases:
     continues: true
     steps:
       - { check: { command: model-health, exitCode: 0 }, on: primary }
-      - { check: { command: model-health, exitCode: 1 }, on: primary, within: 2s }
+      - { check: { command: model-health, exitCode: 1 }, on: primary, within: 2s, since: step }
   - id: 3
     title: The node rejoins
     continues: true

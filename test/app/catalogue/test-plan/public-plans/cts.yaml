@@ -42,7 +42,7 @@ cases:
       - { fault: kill-process, on: primary, with: { process: dummyd }, service: stays }
       - { check: { command: '! pidof dummyd' }, on: primary, for: 30s }
       - { heal: maintenance }
-      - { check: { command: pidof dummyd }, on: primary, within: 60s }
+      - { check: { command: pidof dummyd }, on: primary, within: 60s, since: step }
   - id: ResourceRecover
     title: A failed resource is restarted
     steps: [{ fault: kill-process, on: primary, with: { process: nginx }, selfHealing: true }]

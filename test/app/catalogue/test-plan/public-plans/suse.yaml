@@ -8,7 +8,7 @@ cases:
     title: The primary database fails and is registered by hand
     steps:
       - { fault: kill-process, on: primary, as: old, with: { process: hdbdaemon }, service: moves }
-      - { check: { command: SAPHanaSR-showAttr, expect: SFAIL }, on: primary, within: 2min }
+      - { check: { command: SAPHanaSR-showAttr, expect: SFAIL }, on: primary, within: 2min, since: fault }
       - { heal: old }
       - { do: { command: /usr/local/sbin/register-and-refresh, timeout: 10min }, on: old }
   - id: crash
@@ -23,4 +23,4 @@ cases:
     title: The replication network fails without a takeover
     steps:
       - { fault: isolate, on: primary, with: { networks: replication }, service: stays }
-      - { check: { command: SAPHanaSR-showAttr, expect: SFAIL }, on: primary, within: 2min }
+      - { check: { command: SAPHanaSR-showAttr, expect: SFAIL }, on: primary, within: 2min, since: fault }
