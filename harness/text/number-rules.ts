@@ -22,6 +22,8 @@ export function meetsRule(printed: string, rule: string): boolean | { unclear: s
   if (!found) return { unclear: 'that is not one number: select it with `extract`' }
   const { wanted, holds } = parsed
   if (found.unit !== wanted.unit) return { unclear: `"${rule}" has another unit` }
+  if (found.decimal === wanted.decimal && Math.abs(found.decimal) > Number.MAX_SAFE_INTEGER)
+    return { unclear: 'its last digits decide, and it has too many: use `equals`' }
   const answer = holds(found.grouped, wanted.grouped)
   return answer === holds(found.decimal, wanted.decimal)
     ? answer
@@ -53,7 +55,7 @@ function ruleIn(rule: string): { wanted: Amount; holds(found: number, wanted: nu
 }
 
 function amountIn(text: string): Amount | undefined {
-  const [, digits, unit = ''] = /^([-+]?\d[\d,.]*(?:e[-+]?\d+)?)[^\S\n]*([\p{L}%/]*)$/u.exec(text.trim()) ?? []
+  const [, digits, unit = ''] = /^([-+]?\d[\d,.]*(?:[eE][-+]?\d+)?)[^\S\n]*([\p{L}%/]*)$/u.exec(text.trim()) ?? []
   if (digits === undefined) return undefined
   const grouped = /^[-+]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/.test(digits) ? Number(digits.replaceAll(',', '')) : NaN
   const [first, second = first] = [grouped, Number(digits.replace(',', '.'))].filter(Number.isFinite)

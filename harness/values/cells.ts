@@ -4,7 +4,17 @@ import { valuesOfCell } from './attributes.ts'
 import { contains } from './compare.ts'
 import type { CellSelector, Selector } from './exact-read.ts'
 import type { Cell, Row, Table } from './layout.ts'
-import { doubted, named, sayNames, sayOthers, sayText, shortened, type Selection, type Value } from './selection.ts'
+import {
+  doubted,
+  named,
+  sayNames,
+  sayOthers,
+  sayText,
+  shortened,
+  type Selection,
+  type Skipped,
+  type Value,
+} from './selection.ts'
 
 /** A table that has all the columns that the selector names. */
 interface Fitting {
@@ -47,7 +57,7 @@ export function selectCells({ cell = {}, attribute }: Selector, all: Table[], sh
   if (partial !== undefined && !hasNamedRow) return doubted(`showed a table that ${partial}`)
   const isLoose = headingsOf(cell).length === 0 && cell.table === undefined && (!cell.row || values.length === 0)
   const gap = fitting.flatMap(unreadableRow)[0]
-  if (values.length > 0) return { values, gap, isLoose }
+  if (values.length > 0) return { values, gap, isLoose, skipped: fitting.flatMap(one => skippedRow(cell, one))[0] }
   const why = gap ?? fitting.flatMap(one => nearMiss(cell, one))[0]
   if (why !== undefined) return doubted(why)
   const others = fitting.flatMap(({ table, filters }) => table.rows.map(row => shownAt(row, filters[0]?.column)))
@@ -164,6 +174,21 @@ function unreadableRow(fitting: Fitting): string[] {
   if (!row) return []
   const shown = row.cells.some(({ isSecret }) => isSecret) ? '…' : row.lines.join(' ')
   return [`showed a row whose cells cannot be told apart: ${sayText(shown)}`]
+}
+
+/** A row that the selector passes over only for a letter case or an addition, as in `Replica (stopped)`. */
+function skippedRow({ row: wanted }: CellSelector, fitting: Fitting): Skipped[] {
+  const { table, filters } = fitting
+  const name = nameColumnOf(table)
+  const isNear = (row: Row): boolean =>
+    filters.every(({ column, texts }) =>
+      texts.some(one => textAt(row, column) === one || (column !== name && contains(textAt(row, column), one))),
+    )
+  const row = table.rows.find(one => !isChosen(one, fitting) && isNear(one))
+  if (!row) return []
+  const texts = sayNames(filters.map(({ column }) => shownAt(row, column)))
+  const said = `showed ${texts} in the row ${shortened(shownAt(row, name))}, which is almost ${sayRow(wanted ?? '')}`
+  return [{ said, advice: 'list that text in `row` too, or add `count`' }]
 }
 
 /** A row that the user has probably meant: its name is in another column, in other letters, or has an addition. */

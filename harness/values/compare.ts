@@ -1,9 +1,10 @@
 // Compares each selected value as a whole, and answers yes, no or unknown.
 import { normalized } from '../text/ip-address.ts'
 import { meetsRule } from '../text/number-rules.ts'
+import { missingValue } from '../text/word-lists.ts'
 import { hasWords, inOneLine } from '../text/words.ts'
-import type { Comparisons } from './exact-read.ts'
-import { shortened, type Selection, type Value } from './selection.ts'
+import { hasComparison, onlyExcludes, type Comparisons } from './exact-read.ts'
+import { saySkipped, shortened, type Selection, type Value } from './selection.ts'
 
 export interface Compared {
   answer: boolean | null
@@ -30,8 +31,10 @@ export function compare(selection: Selection, wanted: Comparisons, comparing: Co
   if (wrong.length > 0) return { answer: false, said: `${say(wrong)}, expected ${sayWanted(wanted)}` }
   for (const { value, holds } of results)
     if (typeof holds === 'object') return { answer: null, said: `${say([value])}, but ${holds.unclear}` }
-  if (wanted.count === undefined)
-    return gap === undefined ? { answer: true, said: say(values) } : { answer: null, said: gap }
+  if (wanted.count === undefined) {
+    const missing = gap ?? whySkipped(selection, wanted)
+    return missing === undefined ? { answer: true, said: say(values) } : { answer: null, said: missing }
+  }
   if (values.length === 1 && values[0]?.compound === 'list')
     return { answer: null, said: `${say(values)}, which is one list: to count its items, end the path in [*]` }
   const isRight = meetsRule(String(values.length), wanted.count)
@@ -84,10 +87,15 @@ function sayWanted({ equals, oneOf, noneOf, number = [] }: Comparisons): string 
   ].join(' and ')
 }
 
+/** Without a comparison, the values are compared with other values, which shows one that is missing. */
+function whySkipped({ skipped }: Selection, wanted: Comparisons): string | undefined {
+  const counts = skipped && hasComparison(wanted) && !(skipped.isEmptyList && onlyExcludes(wanted))
+  return counts ? saySkipped(skipped) : undefined
+}
+
 function compareNothing({ lack = '', isEmptyList, isLoose }: Selection, wanted: Comparisons): Compared {
-  const { equals, oneOf, noneOf, number, count } = wanted
-  const onlyExcludes = noneOf !== undefined && (equals ?? oneOf ?? number) === undefined
-  const expectsNone = count === undefined ? onlyExcludes && isEmptyList : meetsRule('0', count) === true
+  const { count } = wanted
+  const expectsNone = count === undefined ? onlyExcludes(wanted) && isEmptyList : meetsRule('0', count) === true
   if (!expectsNone) return { answer: false, said: lack }
   return isLoose
     ? { answer: null, said: `${lack}, and nothing shows that this is an empty list: select it by a heading or a key` }
@@ -95,15 +103,21 @@ function compareNothing({ lack = '', isEmptyList, isLoose }: Selection, wanted: 
 }
 
 function isSame(found: string, wanted: string, { isNumber }: Value): boolean {
-  if (found === wanted || (isNumber && wanted.trim() !== '' && Number(found) === Number(wanted))) return true
+  if (found === wanted || (isNumber && wanted.trim() !== '' && isSameNumber(found, wanted))) return true
   return normalized(inOneLine(found)) === normalized(inOneLine(wanted))
+}
+
+/** As floating-point numbers, two large integers are equal although their last digits differ. */
+function isSameNumber(found: string, wanted: string): boolean {
+  const isInteger = (text: string): boolean => /^[-+]?\d+$/.test(text)
+  return isInteger(found) && isInteger(wanted) ? BigInt(found) === BigInt(wanted) : Number(found) === Number(wanted)
 }
 
 /** A value that differs from the bad ones is not thereby a good one. */
 function whyNotExcluded({ text, compound, classes }: Value, noneOf: string[]): { unclear: string } | undefined {
   if (compound) return { unclear: 'that is more than one value: select the values in it' }
   const advice = 'name the good values with `equals` or `oneOf`'
-  if (text === '' || text === 'null') return { unclear: `an empty value may stand for anything: ${advice}` }
+  if (text === '' || missingValue.test(text)) return { unclear: `a missing value may stand for anything: ${advice}` }
   const part = classes ? undefined : noneOf.find(one => contains(text, one))
   return part === undefined ? undefined : { unclear: `that contains "${part}": ${advice}` }
 }

@@ -48,6 +48,11 @@ export function hasComparison(read: ExactRead): boolean {
   return read.number !== undefined || comparisonKeys.some(key => read[key] !== undefined)
 }
 
+/** Only bad values are named, so an empty list has none of them. */
+export function onlyExcludes({ equals, oneOf, noneOf, number }: Comparisons): boolean {
+  return noneOf !== undefined && (equals ?? oneOf ?? number) === undefined
+}
+
 /** The plain words before the group of a pattern, which name its value. Empty if there is more to them than spaces. */
 export function labelOfPattern(extract: string): string {
   const spaced = extract.replaceAll(/\\[sW][*+]?/g, ' ')

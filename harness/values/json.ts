@@ -1,12 +1,24 @@
 // Selects values by JSONPath (RFC 9535), and tells an empty list from a path that leads nowhere.
-import type { JSONPathNode, JSONValue, jsonpath } from 'json-p3'
+import type { JSONPathEnvironment, JSONPathNode, JSONValue, jsonpath } from 'json-p3'
+import { decide, type Undecided } from './json-filters.ts'
 import { library } from './libraries.ts'
 import { watchRepeatedKeys } from './repeated-keys.ts'
-import { absent, doubted, isNameKey, sayNames, sayText, type Selection, type Value } from './selection.ts'
+import {
+  absent,
+  doubted,
+  isNameKey,
+  sayNames,
+  sayText,
+  shortened,
+  saySkipped,
+  type Selection,
+  type Skipped,
+  type Value,
+} from './selection.ts'
+import { selectorPattern } from './selector-pattern.ts'
 import { inTime } from '../text/user-pattern.ts'
 
 type Segment = jsonpath.JSONPathSegment
-type Expression = jsonpath.expressions.FilterExpression
 
 export function jsonPathMistake(path: string): string | undefined {
   try {
@@ -32,32 +44,62 @@ export function selectJson(path: string, text: string, shown: string): Selection
   const root = parseJson(text)
   if (root === undefined) return doubted(`showed ${sayText(shown)}, which is not JSON`)
   const repeated = watchRepeatedKeys(text, root)
-  const { segments } = library('json-p3').compile(path)
+  const { segments } = environment().compile(path)
   const selection = inTime(path, () => follow(path, segments, root))
   return repeated.size > 0
     ? doubted(`showed an object with a repeated key (${sayNames(repeated)}), so its value is unclear`)
     : selection
 }
 
+let made: JSONPathEnvironment | undefined
+
+/** The library's own `match()` and `search()` are false for any pattern with `\d`, `\w` or a mistake. */
+function environment(): JSONPathEnvironment {
+  if (made) return made
+  const { JSONPathEnvironment: Environment, FunctionExpressionType: types } = library('json-p3')
+  made = new Environment()
+  for (const [name, extent] of [
+    ['match', 'whole'],
+    ['search', 'part'],
+  ] as const)
+    made.functionRegister.set(name, {
+      argTypes: [types.ValueType, types.ValueType],
+      returnType: types.LogicalType,
+      call: (text, pattern) =>
+        typeof text === 'string' && typeof pattern === 'string' && selectorPattern(pattern, extent).test(text),
+    })
+  return made
+}
+
 function follow(path: string, segments: Segment[], root: JSONValue): Selection {
   const { JSONPathNode: Node } = library('json-p3')
   let nodes = [new Node(root, [], root)]
   let gap: string | undefined
+  let skipped: Skipped | undefined
   for (const segment of segments) {
     const found = nodes.map(node => [...segment.lazyResolve([node])])
-    const odd = nodes.find((node, index) => found[index]?.length === 0 && !mayLack(segment, node))
+    const bare = nodes.filter((_, index) => found[index]?.length === 0)
+    const odd = bare.find(node => !mayLack(segment, node))
     const missing = odd && `showed no ${segment.toString()} in ${placeOf(odd)}, but ${sayContent(odd.value)}`
-    if (found.every(one => one.length === 0)) {
-      const doubt = gap ?? missing ?? whyNoMatch(segment, nodes)
+    const undecided = undecidedIn(segment, nodes, found.flat())
+    if (undecided?.isInexact) return doubted(undecided.why)
+    if (bare.length === nodes.length) {
+      const doubt = gap ?? missing ?? undecided?.why
       if (doubt !== undefined) return absent(doubt)
       const isEmptyList = !segments.some(picksItems) && nodes.every(({ value }) => itemsOf(value)?.length === 0)
       return { values: [], lack: `showed nothing at ${path}`, isEmptyList }
     }
-    gap ??= missing && `${missing}: if that is right, select the others with a filter, or add \`count\``
+    gap ??= missing ? saySkipped({ said: missing, advice }) : undecided?.why
+    if (bare[0] && skipped?.isEmptyList !== false) {
+      const said = `showed nothing at ${segment.toString()} in ${placeOf(bare[0])}`
+      skipped = { said, advice, isEmptyList: !picksItems(segment) }
+    }
     nodes = found.flat()
   }
-  return { values: nodes.map(valueOf), gap }
+  return { values: nodes.map(valueOf), gap, skipped }
 }
+
+const advice = 'select the others with a filter, or add `count`'
 
 function jsonValue(value: JSONValue): Pick<Value, 'text' | 'isNumber' | 'compound'> {
   const compound = Array.isArray(value) ? 'list' : itemsOf(value) && 'record'
@@ -77,18 +119,34 @@ export function nameKeyOf(item: JSONValue): string | undefined {
 
 /** Within a list, its place is `state of gw-b`. */
 export function valueOf(node: JSONPathNode): Value {
-  const { location, root } = node
+  const { location } = node
   const label = location.findLast(step => typeof step === 'string') ?? ''
-  const at = location.findLastIndex(step => typeof step === 'number') + 1
-  const inside = (value: JSONValue, step: string | number): JSONValue => (value as Record<string, JSONValue>)[step]
-  const item = at > 0 ? location.slice(0, at).reduce(inside, root) : undefined
-  const [key, rest] = [nameKeyOf(item), location.slice(at).join('.')]
-  const place = key && rest && rest !== key ? `${rest} of ${jsonValue(inside(item, key)).text}` : placeOf(node)
+  const item = itemAround(node)
+  const [key, rest] = [
+    nameKeyOf(item),
+    location.slice(location.findLastIndex(step => typeof step === 'number') + 1).join('.'),
+  ]
+  const place = key && rest && rest !== key ? `${rest} of ${nameOf(item)}` : node.getPath({ form: 'pretty' })
   return { place, label, ...jsonValue(node.value) }
 }
 
+/** With the name of the item that it is in: `$.items[1].status of db-1`. */
 function placeOf(node: JSONPathNode): string {
-  return node.getPath({ form: 'pretty' })
+  const path = node.getPath({ form: 'pretty' })
+  const item = itemAround(node)
+  const [name] = [item, ...(itemsOf(item) ?? [])].flatMap(one => nameOf(one) ?? [])
+  return name === undefined ? path : `${path} of ${name}`
+}
+
+function itemAround({ location, root }: JSONPathNode): JSONValue {
+  const at = location.findLastIndex(step => typeof step === 'number') + 1
+  const inside = (value: JSONValue, step: string | number): JSONValue => (value as Record<string, JSONValue>)[step]
+  return at > 0 ? location.slice(0, at).reduce(inside, root) : undefined
+}
+
+function nameOf(item: JSONValue): string | undefined {
+  const key = nameKeyOf(item)
+  return key && shortened(jsonValue((item as Record<string, JSONValue>)[key]).text)
 }
 
 function itemsOf(value: JSONValue): JSONValue[] | undefined {
@@ -126,31 +184,31 @@ function sayContent(value: JSONValue): string {
   return typeof value === 'object' && value !== null ? sayNames(Object.keys(value)) : sayText(JSON.stringify(value))
 }
 
-/** A filter matches nothing for the wrong reason if no item has its key, or if only the letter case differs. */
-function whyNoMatch(segment: Segment, lists: JSONPathNode[]): string | undefined {
-  const { expressions, selectors: kinds, query } = library('json-p3').jsonpath
-  const items = lists.flatMap(({ value }) =>
-    isDescendant(segment) ? query('$..*', value).values() : (itemsOf(value) ?? []),
+/** Why a filter may have passed over an item by mistake. Below `..`, most values are no such items. */
+function undecidedIn(segment: Segment, lists: JSONPathNode[], taken: JSONPathNode[]): Undecided | undefined {
+  const { FilterSelector } = library('json-p3').jsonpath.selectors
+  const filters = segment.selectors.filter(one => one instanceof FilterSelector)
+  if (filters.length === 0) return undefined
+  const [all] = environment().compile(isDescendant(segment) ? '$..*' : '$.*').segments
+  const items = [...(all?.lazyResolve(lists) ?? [])]
+  const chosen = new Set(taken.map(({ location }) => JSON.stringify(location)))
+  const doubts = filters.flatMap(({ expression }) =>
+    items.flatMap(node => {
+      const result = decide(expression, { environment: environment(), currentValue: node.value, rootValue: node.root })
+      const counts = typeof result === 'object' && (result.isInexact || !chosen.has(JSON.stringify(node.location)))
+      return counts ? { ...result, node } : []
+    }),
   )
-  const whyNot = (expression: Expression): string | undefined => {
-    if (expression instanceof expressions.LogicalExpression) return whyNot(expression.expression)
-    if (!(expression instanceof expressions.InfixExpression)) return undefined
-    const { left, right, logical, operator } = expression
-    if (logical) return whyNot(left) ?? whyNot(right)
-    const [key, other] = right instanceof expressions.RelativeQuery ? [right, left] : [left, right]
-    if (!(key instanceof expressions.RelativeQuery)) return undefined
-    const values = items.flatMap(item => key.path.query(item).values())
-    if (values.length === 0) return `showed no item with ${key.toString()}, but with ${sayContent(items[0])}`
-    const wanted: unknown = 'value' in other ? other.value : undefined
-    const isAlike = (value: JSONValue): boolean =>
-      operator === '=='
-        ? jsonValue(value).text.toLowerCase() === String(wanted).toLowerCase()
-        : operator !== '!=' && typeof value !== typeof wanted && value !== null
-    const alike = wanted === undefined || values.includes(wanted as JSONValue) ? undefined : values.find(isAlike)
-    return alike === undefined
-      ? undefined
-      : `showed ${key.toString()} as ${JSON.stringify(alike).slice(0, 80)}, which the filter writes in another way`
-  }
-  if (items.length === 0) return undefined
-  return segment.selectors.flatMap(one => (one instanceof kinds.FilterSelector && whyNot(one.expression)) || [])[0]
+  const lacking = Map.groupBy(doubts, ({ key }) => key)
+  const isItem = ({ value }: JSONPathNode): boolean => !isDescendant(segment) && itemsOf(value) !== undefined
+  const doubt =
+    doubts.find(({ isInexact }) => isInexact) ??
+    doubts.find(({ key, node }) => key === undefined || lacking.get(key)?.length === items.length || isItem(node))
+  if (!doubt) return undefined
+  const { key, node, why } = doubt
+  const said = `showed ${why} in ${placeOf(node)}`
+  if (key === undefined) return { ...doubt, why: `showed ${why} (in ${placeOf(node)})` }
+  const instead = `${said}, but ${sayContent(node.value)}`
+  const isMistyped = lacking.get(key)?.length === items.length
+  return { why: isMistyped ? instead : saySkipped({ said, advice: `begin the filter with \`${key} &&\`` }) }
 }

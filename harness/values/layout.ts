@@ -28,6 +28,8 @@ export interface Row {
 
 export interface Field {
   label: string
+  /** with the word that leads its line of pairs: `r0 role` in `r0 role:Primary` */
+  longLabel?: string
   value: Cell
   /** the headings of the sections that contain it, outermost first */
   under: string[]

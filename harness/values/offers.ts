@@ -5,7 +5,7 @@ import { displayed } from '../text/displayed-text.ts'
 import { valuesOfCell } from './attributes.ts'
 import { nameColumnOf, placeOfCell, selectCells } from './cells.ts'
 import type { CellSelector, Selector } from './exact-read.ts'
-import { placesAmong, selectFields } from './fields.ts'
+import { Fields } from './fields.ts'
 import { jsonPathMistake, nameKeyOf, parseJson, selectJson, valueOf as jsonValueOf } from './json.ts'
 import type { Cell, Field, Layout, Row, Table } from './layout.ts'
 import { library } from './libraries.ts'
@@ -76,7 +76,7 @@ function inJson(
   const entries = typeof value === 'object' && value !== null ? Object.entries(value) : []
   if (entries.length === 0) {
     const selector = (): Selector | undefined =>
-      jsonPathMistake(path) || selectJson(path, whole.text, '').doubt ? undefined : { json: path }
+      jsonPathMistake(path) || isDoubted(selectJson(path, whole.text, '')) ? undefined : { json: path }
     return [{ value: jsonValueOf(new (library('json-p3').JSONPathNode)(value, location, whole.root)), selector }]
   }
   if (location.length >= mostLevels) return []
@@ -134,10 +134,10 @@ function inLayout({ tables, fields }: Layout, byNumber: Table[]): Offer[] {
   const labelled = fields.filter(field => isFree(field) && !isInColumns(field))
   for (const line of labelled.flatMap(({ lines }) => lines)) taken.add(line)
   const sections = new Set(fields.flatMap(({ under }) => under.map(heading => heading.replace(/[:：]$/, ''))))
-  const byLabel = Map.groupBy(fields, ({ label }) => label)
+  const all = new Fields(fields)
   return [
     ...headed.flatMap(table => inTable(table, table.rows, tables)),
-    ...labelled.filter(({ label }) => !sections.has(label)).flatMap(one => inField(one, byLabel.get(one.label) ?? [])),
+    ...labelled.filter(({ label }) => !sections.has(label)).flatMap(one => inField(one, all)),
     ...byNumber
       .filter(table => !hasHeadings(table))
       .flatMap(table =>
@@ -163,17 +163,18 @@ function isProse({ cells, lines }: Row): boolean {
   return words.join(' ') === lines.join('').trim() && data.length < 2
 }
 
-/** `alike` are the fields with its label. */
-function inField(field: Field, alike: Field[]): Offer[] {
-  const { label, under, lines } = field
-  const sections = [[], ...under.toReversed().map(one => [one]), under]
-  return inCell(field.value, { label, place: placesAmong(alike)(field), lines }, (value, attribute, rows) =>
+function inField(field: Field, all: Fields): Offer[] {
+  const { label, longLabel, under, lines } = field
+  const { alike, placeOf } = all.labelled(label)
+  const sections = [...(alike.size > 1 ? [] : [[]]), ...under.toReversed().map(one => [one]), under]
+  const paths = [...sections.map(some => [...some, label]), ...(longLabel ? [[longLabel], [...under, longLabel]] : [])]
+  return inCell(field.value, { label, place: placeOf(field), lines }, (value, attribute, rows) =>
     rows?.all
       ? { field: [label], ...attribute }
       : readingOnly(
           value,
-          sections.map(some => ({ field: [...some, label], ...attribute })),
-          one => selectFields(one, alike, ''),
+          paths.map(path => ({ field: path, ...attribute })),
+          one => all.select(one),
         ),
   )
 }
@@ -231,13 +232,12 @@ function inCell(
 /** The first selector that finds this value and no other. */
 function readingOnly(value: Value, selectors: Selector[], select: (one: Selector) => Selection): Selector | undefined {
   return selectors.find(selector => {
-    const { values, doubt, gap } = select(selector)
-    const [found] = values
-    return (
-      (doubt ?? gap ?? found?.doubt) === undefined &&
-      values.length === 1 &&
-      found?.lines === value.lines &&
-      found?.text === value.text
-    )
+    const selection = select(selector)
+    const [found, other] = selection.values
+    return !isDoubted(selection) && !other && found?.lines === value.lines && found?.text === value.text
   })
+}
+
+function isDoubted({ values, doubt, gap, skipped }: Selection): boolean {
+  return (doubt ?? gap ?? skipped ?? values[0]?.doubt) !== undefined
 }

@@ -4,11 +4,12 @@ import { textOf } from '../text/error-text.ts'
 import { withVariables } from '../text/variables.ts'
 import { headingsOf, selectCells } from './cells.ts'
 import { hasSelector, labelOfPattern, type ExactRead } from './exact-read.ts'
-import { selectFields } from './fields.ts'
+import { Fields } from './fields.ts'
 import { selectJson } from './json.ts'
 import { selectMetric } from './metrics.ts'
 import { doubted, sayText, type Readable, type Selection, type Value } from './selection.ts'
 import { tablesByNumber, textLayout } from './text/layout.ts'
+import { unmatchedLabel } from './unmatched-label.ts'
 import { selectXpath } from './xpath.ts'
 import { SlowPattern, UserPattern } from '../text/user-pattern.ts'
 
@@ -72,7 +73,7 @@ function bySelector(read: ExactRead, output: Readable, shown: string): Selection
   if (metric !== undefined) return selectMetric(metric, text, shown)
   if (read.attribute !== undefined && !output.layout)
     return doubted(`showed text, which has no ${read.attribute}: ${sayText(shown)}`)
-  if (!cell) return selectFields(read, (output.layout ?? textLayout(text)).fields, shown)
+  if (!cell) return new Fields((output.layout ?? textLayout(text)).fields, shown).select(read)
   const headings = headingsOf(cell)
   const tables =
     output.layout?.tables ?? (headings.length > 0 ? textLayout(text, headings).tables : tablesByNumber(text))
@@ -89,7 +90,7 @@ function matchesIn(text: string, extract: string, shown: string): Selection {
   const label = labelOfPattern(extract)
   const values = partsBy(extract)({ place: label, label, text }).filter(({ doubt }) => doubt === undefined)
   const lack = `showed nothing that \`extract\` matches, but ${sayText(shown)}`
-  return { values, lack, isLoose: values.length === 0 }
+  return { values, lack, isLoose: values.length === 0, skipped: unmatchedLabel(text, extract) }
 }
 
 /** A selected value that the pattern does not match is never skipped. */

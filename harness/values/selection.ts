@@ -41,12 +41,26 @@ export interface Selection {
   isAbsent?: boolean
   /** why a value may be missing, although those that were found are right */
   gap?: string | undefined
+  /** a member that is there, and gave no value */
+  skipped?: Skipped | undefined
   /** set if there are no values, although their table or list is there */
   lack?: string
   /** the selector takes all of a table or list, and that is empty */
   isEmptyList?: boolean
   /** the selector names nothing that the output must have, so it would also find values in an error message */
   isLoose?: boolean
+}
+
+export interface Skipped {
+  said: string
+  /** completes the sentence `if that is right, …` */
+  advice: string
+  /** the selector takes all of a list in each member, and this one's is empty */
+  isEmptyList?: boolean
+}
+
+export function saySkipped({ said, advice }: Skipped): string {
+  return `${said}: if that is right, ${advice}`
 }
 
 export function doubted(doubt: string): Selection {
@@ -88,9 +102,12 @@ export function sayText(text: string): string {
 
 /** The items that have this name, or else those that have it in another letter case. */
 export function named<T>(name: string, items: T[], namesOf: (item: T) => string[]): T[] {
-  const plain = (text: string): string => inOneLine(text).replace(/ ?[:：]$/, '')
-  const wanted = plain(name)
-  const alike = items.filter(item => namesOf(item).some(one => plain(one).toLowerCase() === wanted.toLowerCase()))
-  const same = alike.filter(item => namesOf(item).some(one => plain(one) === wanted))
+  const wanted = plainName(name)
+  const alike = items.filter(item => namesOf(item).some(one => plainName(one).toLowerCase() === wanted.toLowerCase()))
+  const same = alike.filter(item => namesOf(item).some(one => plainName(one) === wanted))
   return same.length > 0 ? same : alike
+}
+
+export function plainName(text: string): string {
+  return inOneLine(text).replace(/ ?[:：]$/, '')
 }

@@ -7,9 +7,11 @@ import {
   doubted,
   isNameKey,
   sayNames,
+  saySkipped,
   sayText,
   type Readable,
   type Selection,
+  type Skipped,
   type Value,
 } from './selection.ts'
 import { parseHtml, parseXml } from './xml-document.ts'
@@ -17,6 +19,12 @@ import { inTime } from '../text/user-pattern.ts'
 
 type Item = Node | string | number | boolean
 type Evaluate = (path: string) => Item[]
+
+interface Step {
+  written: string
+  /** without its predicates */
+  bare: string
+}
 
 export function xpathMistake(path: string): string | undefined {
   try {
@@ -40,9 +48,16 @@ export function selectXpath(path: string, { text, markup }: Readable, shown: str
   const items = evaluate(path)
   const values = items.map(item => valueOf(item, path))
   const [first] = items
-  const findNothing = (at: string): Selection => misspelt(at, markup ?? text) ?? nothingAt(at, evaluate, document)
+  // In HTML, most elements of a kind lack any given attribute.
+  const undecided = (at: string): string | undefined => (markup === undefined ? undecidedIn(at, evaluate) : undefined)
+  const findNothing = (at: string): Selection => {
+    const nothing = misspelt(at, markup ?? text) ?? nothingAt(at, evaluate, document)
+    const doubt = nothing.doubt === undefined ? undecided(at) : undefined
+    return doubt === undefined ? nothing : absent(doubt)
+  }
   if (first === undefined) return findNothing(path)
-  if (typeof first === 'object') return { values, gap: gapIn(path, evaluate) }
+  if (typeof first === 'object')
+    return { values, gap: gapIn(path, evaluate) ?? undecided(path), skipped: skippedIn(path, evaluate) }
   // `count(…)` and `string(…)` give a result in any document.
   if (first !== onNothing(path)[0]) return { values }
   const inner = /^\s*[\w-]+\((.*)\)\s*(?:[!<>=]+\s*\d+\s*)?$/s.exec(path)?.[1] ?? path
@@ -54,10 +69,14 @@ export function selectXpath(path: string, { text, markup }: Readable, shown: str
 
 /** The library sorts the nodes after each `/`, in a time that grows with their square. After `!`, it does not. */
 function inSteps(path: string, document: Document, prefixes: Map<unknown, string | undefined>): Item[] {
-  const steps = stepsOf(path)?.map(({ written }) =>
-    written.replace(/^\/\//, 'descendant-or-self::node() ! ').replace(/^\//, ''),
-  )
-  return steps ? [...new Set(evaluated(steps.join(' ! '), document, prefixes))] : evaluated(path, document, prefixes)
+  const steps = stepsOf(path)
+  return steps ? [...new Set(evaluated(mapped(steps), document, prefixes))] : evaluated(path, document, prefixes)
+}
+
+function mapped(steps: Step[]): string {
+  return steps
+    .map(({ written }) => written.replace(/^\/\//, 'descendant-or-self::node() ! ').replace(/^\//, ''))
+    .join(' ! ')
 }
 
 function evaluated(path: string, document: Document, prefixes: Map<unknown, string | undefined>): Item[] {
@@ -101,8 +120,8 @@ function sayElement(element: Element): string {
 }
 
 /** Each step with the slashes before it. Undefined for a union, a function and the like. */
-function stepsOf(path: string): { written: string; bare: string }[] | undefined {
-  const steps: { written: string; bare: string }[] = []
+function stepsOf(path: string): Step[] | undefined {
+  const steps: Step[] = []
   let depth = 0
   for (const [token] of path.trim().matchAll(/"[^"]*"|'[^']*'|\/\/?|[^]/g)) {
     if (steps.length === 0 || (depth === 0 && token.startsWith('/'))) steps.push({ written: '', bare: '' })
@@ -115,7 +134,7 @@ function stepsOf(path: string): { written: string; bare: string }[] | undefined 
   return steps.every(({ bare }) => /^\/*(?:[\p{L}\d_@*:.-]+|text\(\))$/u.test(bare)) ? steps : undefined
 }
 
-function joined(steps: { written: string }[]): string {
+function joined(steps: Step[]): string {
   return steps.map(({ written }) => written).join('')
 }
 
@@ -174,16 +193,58 @@ function isLeaf(step: string): boolean {
 /** An element that lacks the rest of the path, as a stopped resource lacks its node, must not go unnoticed. */
 function gapIn(path: string, evaluate: Evaluate): string | undefined {
   const steps = stepsOf(path) ?? []
-  const last = steps.findLastIndex(({ bare, written }) => bare !== written || /^\/\/|\*|::/.test(bare))
+  const last = steps.findLastIndex(picks)
   for (let at = Math.max(last, 0) + 1; at < steps.length; at += 1) {
     const rest = joined(steps.slice(at)).slice(1)
-    const [lacking = [], having = []] = ['empty', 'exists'].map(
-      test => evaluate(`${joined(steps.slice(0, at))}[${test}(${rest.replaceAll('/', ' ! ')})]`) as Element[],
-    )
-    // In another parent, an element of the same name may be something else, with other attributes.
-    const parents = new Set(having.map(({ parentNode }) => parentNode?.nodeName))
-    const odd = lacking.find(({ parentNode }) => !rest.startsWith('@') || parents.has(parentNode?.nodeName))
-    if (odd) return `showed no ${rest} in ${sayElement(odd)}: if that is right, add a predicate or \`count\``
+    const odd = oneWithout(mapped(steps.slice(at)), joined(steps.slice(0, at)), evaluate)
+    if (odd) return saySkipped({ said: `showed no ${rest} in ${sayElement(odd)}`, advice })
   }
   return undefined
+}
+
+const advice = 'add a predicate or `count`'
+
+function picks({ bare, written }: Step): boolean {
+  return bare !== written || /^\/\/|\*|::/.test(bare)
+}
+
+/** The same before the last predicate: a pod in which `condition[@type="Ready"]` finds nothing. */
+function skippedIn(path: string, evaluate: Evaluate): Skipped | undefined {
+  const steps = stepsOf(path) ?? []
+  const last = steps.findLastIndex(picks)
+  for (let at = 1; at <= last; at += 1) {
+    if (/\*|::/.test(steps[at - 1]?.bare ?? '')) continue
+    const rest = steps.slice(at, last + 1)
+    const odd = oneWithout(mapped(rest), joined(steps.slice(0, at)), evaluate)
+    const isEmptyList = rest.every(({ bare, written }) => bare === written)
+    if (odd) return { said: `showed no ${joined(rest).slice(1)} in ${sayElement(odd)}`, advice, isEmptyList }
+  }
+  return undefined
+}
+
+/** A predicate passes over an element that lacks what it compares. With `and`, another part may exclude that one. */
+function undecidedIn(path: string, evaluate: Evaluate): string | undefined {
+  const steps = stepsOf(path) ?? []
+  for (const [at, { bare, written }] of steps.entries()) {
+    const predicates = written.slice(bare.length).split(/(?<=\])(?=\[)/)
+    for (const [index, predicate] of predicates.entries()) {
+      if (/ and |\[.*\[|not\(/.test(predicate)) break
+      const items = joined(steps.slice(0, at)) + bare + predicates.slice(0, index).join('')
+      for (const name of comparedIn(predicate)) {
+        const odd = oneWithout(name, items, evaluate)
+        const said = odd && `showed no ${name} in ${sayElement(odd)}`
+        if (said) return saySkipped({ said, advice: `write [${name}] before ${predicate}` })
+      }
+    }
+  }
+  return undefined
+}
+
+function oneWithout(rest: string, items: string, evaluate: Evaluate): Element | undefined {
+  const [lacking = [], having = []] = ['empty', 'exists'].map(
+    test => evaluate(`${items}[${test}(${rest})]`) as Element[],
+  )
+  // In another parent, an element of the same name may be something else, with other attributes.
+  const parents = new Set(having.map(({ parentNode }) => parentNode?.nodeName))
+  return lacking.find(({ parentNode }) => !rest.startsWith('@') || parents.has(parentNode?.nodeName))
 }

@@ -15,7 +15,9 @@ export function describeResult(result: Result): string {
     ...(observed ? [`  observed  ${observed}`] : []),
     ...(holdsNow === undefined ? [] : [`  it ${holdsNow ? 'holds' : 'does not hold'} now`]),
   ]
-  return [...heading, ...details].join(heading.length > 0 ? '\n  ' : '\n')
+  // At the margin, a further line of a node's text could pass for the answer, or for a command to the CI runner.
+  const lines = [...heading, ...details].map(line => line.replaceAll(/\s*[\r\n]\s*/g, ' '))
+  return lines.join(heading.length > 0 ? '\n  ' : '\n')
 }
 
 export function summaryOf(results: Result[]): string {

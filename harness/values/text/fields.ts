@@ -25,6 +25,7 @@ export function fieldsIn(lines: Line[]): Field[] {
       const isLast = pair === labelled.last
       return {
         label: pair.label,
+        ...(labelled.lead !== undefined && { longLabel: `${labelled.lead} ${pair.label}` }),
         value: isLast ? wholeValue(entries, entry, further) : { text: pair.value },
         under: [...sections[at]!, ...pair.under],
         lines: [line, ...(isLast ? further : [])].map(({ text }) => text),

@@ -74,8 +74,7 @@ function inTightLine(text: string, cut: Cut, whole: Pair): Pick<Labelled, 'pairs
   if (lead === '') return { pairs: pairsAt(labels, text, []) }
   // In `Link Status:up`, the first word is a part of the label, and in `link status:up` it may be.
   if (labels.length === 1 && !/^\S+ \p{Ll}[^ ]*$/u.test(whole.label)) return { pairs: [whole] }
-  const pairs = pairsAt(labels, text, [lead])
-  return { pairs: /^\p{L}+$/u.test(lead) && labels.length === 1 ? [whole, ...pairs] : pairs, lead }
+  return { pairs: pairsAt(labels, text, [lead]), lead }
 }
 
 /** A single such word in a value is more likely an address than a pair. */

@@ -75,7 +75,8 @@ export function withWrappedCells(lines: Row[]): Row[] {
   for (const line of lines) {
     const above = rows.at(-1)
     const filled = line.cells.filter(cell => cell.text !== '').length
-    if (!above || line.cells[key]?.text !== '') rows.push(line)
+    if (!above) rows.push(line)
+    else if (line.cells[key]?.text !== '') rows.push(filled === 1 ? asRestOf(above, line, key) : line)
     else if (filled > 1 && filled * 2 >= width) {
       line.cells[key] = { text: '', doubt: 'is empty, and may be that of the row above' }
       rows.push(line)
@@ -89,4 +90,12 @@ export function withWrappedCells(lines: Row[]): Row[] {
     }
   }
   return rows
+}
+
+/** A line with nothing but a name may have the rest of the name above, if that is made of words. */
+function asRestOf(above: Row, line: Row, key: number): Row {
+  const hasValues = above.cells.some(({ text }, at) => at !== key && text !== '')
+  if (!hasValues || ![above, line].some(({ cells }) => cells[key]?.text.includes(' '))) return line
+  const doubt = 'is empty, and its line may only continue the name above: if so, `ignore` that line'
+  return { ...line, cells: line.cells.map((cell, at) => (at === key ? cell : { doubt, ...cell })) }
 }

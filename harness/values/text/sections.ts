@@ -41,7 +41,9 @@ export function sectionsOf(entries: Entry[]): string[][] {
     const isHeading = endsWithColon(line) && !isRightAligned(entry, before) && !isRightAligned(entry, after)
     const isReplaced = (opener: Entry): boolean =>
       (records.has(entry) && labelOf(opener) === labelOf(entry)) || (isHeading && endsWithColon(opener.line))
-    parents = parents.filter(parent => isInside(entry, parent))
+    // By chance, a label may end in the same column as its heading.
+    const sibling = before && isText(before.line) && indentOf(before.line) === indentOf(line) ? before : entry
+    parents = parents.filter(parent => isInside(entry, parent) || isInside(sibling, parent))
     openers = openers.filter(opener => isInside(entry, opener) || !(isInside(opener, entry) || isReplaced(opener)))
     const around = [...new Set([...parents, ...openers])].toSorted((a, b) => a.at - b.at)
     const isParent = after !== undefined && isText(after.line) && isInside(after, entry)

@@ -121,7 +121,8 @@ const answers = {
     [`field: Last_Error, equals: ''`, yes],
     [`field: Lag, extract: '(\\d+) ms', number: at most 500`, unknown],
     [`field: State, extract: '^(Standby)', equals: Standby`, unknown],
-    [`field: Lag, number: at most 5000 ms`, yes],
+    [`field: Lag, number: at most 5000 ms`, unknown],
+    [`field: [Local, Lag], number: at most 5000 ms`, yes],
   ],
 }
 
