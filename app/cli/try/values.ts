@@ -2,6 +2,7 @@
 import type { SourceResult } from '../../../harness/source-result.ts'
 import { lineFilter, type Place } from '../../../harness/sources/placeholders.ts'
 import { conditionKeys, type Source } from '../../../harness/target/keys/source.ts'
+import { inOneLine } from '../../../harness/text/words.ts'
 import { contains } from '../../../harness/values/compare.ts'
 import { offersIn, sayKeys } from '../../../harness/values/offers.ts'
 import { secretsIn } from '../../../harness/values/secrets.ts'
@@ -26,7 +27,7 @@ export function listingOf(source: Source, { output }: SourceResult, place: Place
   const values = offers.slice(0, mostValues).flatMap(offer => {
     const { place: where, text } = offer.value
     const selector = isSecret(offer.value) ? undefined : offer.selector()
-    const check = selector && `{ ${sayKeys({ ...Object.fromEntries(reading), ...selector, equals: text })} }`
+    const check = selector && `{ ${sayKeys({ ...Object.fromEntries(reading), ...selector, equals: inOneLine(text) })} }`
     return check ? { place: where, value: text, check } : []
   })
   return { values, furtherValues: kept.length - Math.min(offers.length, mostValues) }
