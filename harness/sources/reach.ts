@@ -56,5 +56,6 @@ export function reachIn(view: ScenarioView, target: Target): Reach {
     intact,
     impaired: present.filter(node => effectsOn(node.name).length > 0),
     sidelined: [...withoutClients, ...outvoted].map(nameOf),
+    faults: { begun: faultsOf(view).length, activeOn: active.map(({ node }) => node) },
   }
 }

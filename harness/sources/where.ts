@@ -11,6 +11,8 @@ export interface Reach {
   impaired: TargetNode[]
   /** those of `impaired` that are cut off from the clients or the majority, and cannot show the cluster's state */
   sidelined?: string[]
+  /** how many faults have begun in the scenario, and the node of each that is still active */
+  faults?: { begun: number; activeOn: string[] }
 }
 
 /** Where a source is read, if these nodes can be asked. */

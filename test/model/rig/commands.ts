@@ -28,6 +28,16 @@ const commands: Record<string, Command> = {
     status(cluster.isHealthy(own) === true ? node === own : cluster.isPrimary(node), world),
   health: ({ world, node }) => status(world.cluster.isHealthy(node), world),
   upstream: ({ world, node }) => ({ ...status(true, world), stdout: world.cluster.upstream(node) ?? '' }),
+  // A `forgetful` list has lost each node that has booted again.
+  replicas: ({ world: { cluster } }, manner) => {
+    const isListed = (node: string): boolean =>
+      cluster.isHealthy(node) === true &&
+      !cluster.isPrimary(node) &&
+      !(manner === 'forgetful' && cluster.boot(node).count > 0)
+    return printed(
+      ['Node  State', ...['n1', 'n2', 'n3'].filter(isListed).map(node => `${node}    streaming`)].join('\n'),
+    )
+  },
   stop: action(({ world, node }) => world.cluster.impose(node, 'stopped')),
   start: action(({ world, node }) => {
     world.cluster.lift(node, 'stopped')

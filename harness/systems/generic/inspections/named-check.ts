@@ -35,11 +35,19 @@ export async function placesFor(
   return places.every(some => some !== undefined) ? places.flat() : undefined
 }
 
+interface Looking {
+  reach: Reach
+  sources: Sources
+  beforeFault?: boolean
+  /** may find more wrong with the answers than the check does */
+  further?(answers: Answer[]): Answer[]
+}
+
 /** Notes each output as evidence. */
 export async function lookAtCheck(
   name: string,
   check: NamedCheck,
-  { reach, sources, beforeFault }: { reach: Reach; sources: Sources; beforeFault?: boolean },
+  { reach, sources, beforeFault, further = answers => answers }: Looking,
   signal: AbortSignal,
 ): Promise<PollResult<undefined>> {
   const places = await placesFor(check, reach, sources, signal)
@@ -48,7 +56,7 @@ export async function lookAtCheck(
     return { value: undefined, satisfied: false, observed }
   }
   const { redacted } = sources
-  const answers = await answersAt(name, check, { places, sources }, signal)
+  const answers = further(await answersAt(name, check, { places, sources }, signal))
   const isSuspect = beforeFault && answers.length > 1 && answers.every(({ answer }) => answer !== true)
   const { observed, ...result } = await noteAnswers(check, answers, {
     titleAt: where => `${name}: ${where}`,

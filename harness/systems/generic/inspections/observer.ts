@@ -18,7 +18,10 @@ import { checkByMoment, statusLag } from './checks.ts'
 import { confirmed, finalAfter } from '../../../sources/confirmed.ts'
 import { ItemWatch } from './item-watch.ts'
 import type { Moment, NamedCheck, Source } from '../../../sources/keys.ts'
-import { lookAtCheck, placesFor } from './named-check.ts'
+import { answersAt, lookAtCheck, placesFor } from './named-check.ts'
+import { Members } from '../../../sources/members.ts'
+import type { Answer } from '../../../sources/note.ts'
+import { hasComparison } from '../../../values/exact-read.ts'
 import { readLimitS } from '../../../sources/output.ts'
 import { isOnEachNode, momentsOf } from '../../../sources/placeholders.ts'
 import { situationAt } from './situation.ts'
@@ -34,6 +37,7 @@ export class Inspector implements Observer {
   readonly #items: ItemWatch[]
   /** `MOMENT NAME` of each check that was asserted */
   readonly #asserted = new Set<string>()
+  readonly #members = new Members()
   /** the last assertion on a page */
   #lastOnPage: Promise<unknown> = Promise.resolve()
 
@@ -44,8 +48,13 @@ export class Inspector implements Observer {
     this.#items = syncedItemsOf(parts.access.target).map(([name, item]) => new ItemWatch(name, item, shared))
   }
 
-  start(): Promise<void> {
-    return this.#inspect('before', { intact: this.#sources.target.nodes, impaired: [] })
+  async start(): Promise<void> {
+    const reach = { intact: this.#sources.target.nodes, impaired: [] }
+    await this.#inspect('before', reach)
+    // In turn, because pages share one browser.
+    for (const [name, check] of this.#checksAt('after'))
+      if (hasComparison(check) && check.count === undefined && !momentsOf(check).includes('before'))
+        await this.#rememberMembers(name, check, reach).catch(() => undefined)
   }
 
   async beforeHeal(view: ScenarioView, signal: AbortSignal): Promise<void> {
@@ -146,16 +155,27 @@ export class Inspector implements Observer {
     )
   }
 
+  /** A check that is asserted only after the recovery need not hold now. If it does, this is its reference. */
+  async #rememberMembers(name: string, check: NamedCheck, reach: Reach): Promise<void> {
+    const [sources, { signal }] = [this.#sources, this.#parts.story]
+    const places = (await placesFor(check, reach, sources, signal)) ?? []
+    this.#members.remember(check, await answersAt(name, check, { places, sources }, signal), 0)
+  }
+
   async #expectCheck([name, check]: [string, NamedCheck], moment: Moment, reach: Reach): Promise<void> {
     const sources = this.#sources
     // A fault may have taken away every node of the check. If the nodes cannot be asked, the assertion says so.
     const places = await placesFor(check, reach, sources, this.#parts.story.signal).catch(() => undefined)
     if (places?.length === 0) return
     this.#asserted.add(`${moment} ${name}`)
+    const further = (answers: Answer[]): Answer[] => {
+      if (moment === 'before') this.#members.remember(check, answers, 0)
+      return moment === 'after' ? this.#members.required(check, answers, 1) : answers
+    }
     await this.#expect(checkTitleAt(moment, name), { ...check, key: `checks.${name}` }, places?.length ?? 1, {
       check: checkByMoment[moment].name,
       expected: expectationOf(check),
-      look: signal => lookAtCheck(name, check, { reach, sources, beforeFault: moment === 'before' }, signal),
+      look: signal => lookAtCheck(name, check, { reach, sources, beforeFault: moment === 'before', further }, signal),
     })
   }
 

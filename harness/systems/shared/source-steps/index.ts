@@ -22,6 +22,7 @@ import { confirmed } from '../../../sources/confirmed.ts'
 import { originOf, originVariableOf, type Origin } from '../../../sources/encoding/origin.ts'
 import { tokensIn } from '../../../sources/encoding/request.ts'
 import { quotedLines } from '../../../sources/judged-lines.ts'
+import { Members } from '../../../sources/members.ts'
 import { readLimitS } from '../../../sources/output.ts'
 import { filledIn, isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
 import { machineNamed, parseOn, sayOn, type On } from './places.ts'
@@ -77,6 +78,7 @@ export class Steps implements SourceSteps {
   /** by the variable of each remembered value */
   readonly #origins: Record<string, Origin> = {}
   readonly #secrets = new Set<string>()
+  readonly #members = new Members()
   readonly #remembered = new Map<Remembered, { reader: StepReader; value: Value | undefined; isToken: boolean }>()
 
   constructor(driver: StepCluster, parts: StepParts) {
@@ -117,7 +119,7 @@ export class Steps implements SourceSteps {
         ? message('step.named-check', 'check {name}', { name: written })
         : this.#called(reader)
     const title = options.title ?? titleOn(what, reader.source.on, reader.service)
-    const look = (signal: AbortSignal): ReturnType<StepReader['look']> => reader.look(signal)
+    const look = this.#withMembers(reader, sinceIn(options))
     if (sinceIn(options)) return this.#time(title, reader, options, { look })
     if (within !== undefined)
       await this.#expect(title, reader, { within, look: reader.source.page ? look : confirmed(look) })
@@ -186,6 +188,20 @@ export class Steps implements SourceSteps {
     }
     if (sinceIn(options)) return this.#time(title, reader, options, comparison)
     await this.#expect(title, reader, { ...comparison, ...(within !== undefined && { within }) })
+  }
+
+  /** While a fault is active, members may be missing. A check that is timed from the heal waits for them. */
+  #withMembers(reader: StepReader, since: Since | undefined): (signal: AbortSignal) => ReturnType<StepReader['look']> {
+    const healing = since?.action === 'heal' ? since.nodes : []
+    return signal => {
+      const { begun = 0, activeOn = [] } = this.#reach().faults ?? {}
+      return reader.look(signal, answers => {
+        const isSteady = since?.action !== 'fault' && begun === (this.#reach().faults?.begun ?? 0)
+        if (!isSteady || !activeOn.every(node => healing.includes(node))) return answers
+        if (activeOn.length === 0) this.#members.remember(reader.source, answers, begun)
+        return this.#members.required(reader.source, answers, begun)
+      })
+    }
   }
 
   #actionOf(written: string | StepSource, options: RunOptions): Action {
