@@ -42,6 +42,8 @@ export interface SourceResult {
   problem?: string
   /** there is no answer because the product printed an error message */
   isProductError?: true
+  /** there is no answer because the expected text may be in the wrong value */
+  isAmbiguous?: true
   /** what an exact read has selected, if the read has succeeded. It may have secrets */
   exact?: {
     values: Value[]

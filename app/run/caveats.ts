@@ -18,18 +18,11 @@ export function caveatsOf(view: ScenarioView): string[] {
     ...caveatsOfChecks(view),
     ...endpointCaveats(view).map(({ says, remedy }) => `${says} (${remedy})`),
     ...view.events.flatMap(event => (event.type === 'step' && event.isCaveat ? event.title : [])),
-    ...weakSteps(view),
     ...startedByHaywire(view),
     ...ignoredRules(view),
     ...ownReadings(view),
     ...(view.begin?.lessEvidence ?? []).map(lacking => `less evidence: ${lacking}`),
   ]
-}
-
-/** A check is read several times, and its values change with the primary. The first note on each text is enough. */
-function weakSteps({ events }: ScenarioView): string[] {
-  const steps = events.flatMap(event => (event.type === 'step' && event.caveat ? event : []))
-  return [...Map.groupBy(steps, ({ expected }) => expected).values()].flatMap(([first]) => first?.caveat ?? [])
 }
 
 function startedByHaywire({ events }: ScenarioView): string[] {

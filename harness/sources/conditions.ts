@@ -18,7 +18,7 @@ import { sayExpected } from '../values/expectation.ts'
 import { withValuesOf } from '../values/select.ts'
 import { UserPattern } from '../text/user-pattern.ts'
 
-export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductError' | 'exact'>
+export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductError' | 'isAmbiguous' | 'exact'>
 
 export interface Judging extends Purpose {
   place: Place
@@ -118,22 +118,13 @@ const inWords = {
   HAYWIRE_PRIMARY_ADDRESS: "<the primary's address>",
 }
 
-/** Whether its answer rests on finding a text, and not only on values or an exit code. */
-export function isTextMatch(check: NamedCheck): boolean {
-  const { expect, absent, extract, number, primary, only } = check
-  return (expect ?? absent ?? primary ?? (number || isExact(check) ? undefined : (extract ?? only))) !== undefined
-}
-
-/** It says whether that is an exact read or a text match. */
 export function expectationOf(check: NamedCheck): string {
   const { expect, absent } = check
-  const asMatch = (source: NamedCheck): string =>
-    message('reason.text-match', '{expected} (text match)', { expected: sayConditions(source) })
-  if (!isExact(check)) return isTextMatch(check) ? asMatch(check) : sayConditions(check)
-  const expected = nested(sayExpected(withValuesOf(inWords, check)))
-  const exact = message('reason.exact-read', '{expected} (exact read)', { expected })
-  const both = { name1: nested(exact), name2: nested(asMatch({ expect, absent })) }
-  return isTextMatch(check) ? message('step.two-names', '{name1} and {name2}', both) : exact
+  if (!isExact(check)) return sayConditions(check)
+  const exact = sayExpected(withValuesOf(inWords, check))
+  if (!(expect ?? absent)) return exact
+  const both = { name1: nested(exact), name2: nested(sayConditions({ expect, absent })) }
+  return message('step.two-names', '{name1} and {name2}', both)
 }
 
 function sayConditions({ exitCode, expect, absent, extract, number, primary, only }: NamedCheck): string {

@@ -12,13 +12,13 @@ import {
 import { afterLabel, cross, hasWords, spacedPattern, withoutDenials } from '../text/words.ts'
 
 /**
- * Such a place in the text, as `quorum lost` for `quorum`, unless the words also appear without one. If the source has
- * further conditions, the words may be only a label that shows that the command has worked.
+ * Such a place in the text, as `quorum lost` for `quorum`, unless the words also appear without one. A role or a value
+ * `mayBeUnhealthy`, so only an intention or a cross denies it.
  */
 export function contradictionOf(
   words: string,
   text: string,
-  { mayBeLabel, mayBeUnhealthy }: { mayBeLabel: boolean; mayBeUnhealthy: boolean },
+  { mayBeUnhealthy }: { mayBeUnhealthy: boolean },
 ): string | undefined {
   const wanted = spacedPattern(words)
   const beside = [
@@ -30,8 +30,9 @@ export function contradictionOf(
       String.raw`${wanted}(?:${afterLabel}| - | ?[([]| )(?:${badState})(?![\w:=-]| \w)`,
       String.raw`${wanted} ?\(!+\)`,
       ...shortCounts(wanted),
+      ...deniedLabels(wanted),
     )
-  const pattern = new RegExp([...beside, ...(mayBeLabel ? [] : deniedLabels(wanted))].join('|'), 'gimu')
+  const pattern = new RegExp(beside.join('|'), 'gimu')
   const affirmed = withoutDenials(text, words)
   return hasWords(affirmed.replaceAll(pattern, '_'), words) ? undefined : affirmed.match(pattern)?.[0]
 }

@@ -55,14 +55,13 @@ function whyCut(source: NamedCheck, { text }: Output, judging: Judging): string 
 
 /** A degraded primary is still a primary. */
 function whyContradicted(source: NamedCheck, output: Output, judging: Judging): string | undefined {
-  const { expect = [], absent, extract, number, primary } = source
+  const { expect = [] } = source
   const { place, isRole, isValue } = judging
   const mayBeUnhealthy = Boolean(isRole || isValue)
-  const mayBeLabel = mayBeUnhealthy || Boolean(absent ?? extract ?? number ?? primary)
   const text = selected(printedIn(output), source, judging)
   const wanted = expect.map(words => filledIn(words, place))
   const found = wanted
-    .map(words => contradictionOf(words, text, { mayBeLabel, mayBeUnhealthy }))
+    .map(words => contradictionOf(words, text, { mayBeUnhealthy }))
     .find(beside => beside !== undefined && !wanted.some(words => hasWords(words, beside)))
   return found && `showed ${quoted(found)}, which seems to say the opposite: if that is right, expect all of it`
 }

@@ -23,6 +23,7 @@ import { isExact } from '../values/exact-read.ts'
 import { secretsIn } from '../values/secrets.ts'
 import { exactAnswer } from './exact.ts'
 import { unlessSlow, UserPattern } from '../text/user-pattern.ts'
+import { ambiguityIn } from './ambiguity.ts'
 
 /** Judges the output as it is, and masks only what is shown. */
 export function judge(
@@ -55,7 +56,7 @@ export function unjudged(why: string): Judgement {
   return { answer: null, problem: `gave an answer that cannot be judged, because ${why}` }
 }
 
-/** Every way to read the output must give the same answer. */
+/** Every way to read the output must give the same answer, and a text must have only one meaning in it. */
 export function answerIn(source: NamedCheck, output: Output, judging: Judging): Judgement {
   const said = answerToReading(source, output, judging)
   const gistOf = (text: string): string => {
@@ -68,7 +69,10 @@ export function answerIn(source: NamedCheck, output: Output, judging: Judging): 
     ])
   }
   const other = output.otherReadings?.find(({ text }) => gistOf(text) !== gistOf(output.text))
-  return other && said.answer !== null ? { answer: null, problem: dependsOn(other.doubt) } : said
+  if (other && said.answer !== null) return { answer: null, problem: dependsOn(other.doubt) }
+  // An action is proven by its effect, and a value is compared whole.
+  const problem = said.answer && !judging.isAction && !judging.isValue && ambiguityIn(source, output, judging)
+  return problem ? { answer: null, problem, isAmbiguous: true } : said
 }
 
 /** A claim counts even beside an error about something else. With `absent`, only its texts or a closed port say no. */
@@ -81,7 +85,7 @@ export function roleIn(source: Source, output: Output, asked: Judging): Judgemen
       answer: null,
       problem: `${said.problem}, but also the text of a primary: select the node's own role with \`only\``,
     }
-  if (said.answer || said.exact || denial !== undefined || output.connection) return said
+  if (said.answer || said.isAmbiguous || said.exact || denial !== undefined || output.connection) return said
   const errors = output.complaint?.split('\n')
   if (errors && (source.expect ?? isExact(source))) {
     const rest = output.text.split('\n').filter(line => !errors.includes(line.trim()))

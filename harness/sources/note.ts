@@ -7,7 +7,6 @@ import { judgedOutput, sayEach, type LineFilter } from './judged-lines.ts'
 import type { NamedCheck, SyncedItem } from './keys.ts'
 import { NoEvidence, OnlyTimeouts, picturedNow, ProductError, UnclearAnswer } from './output.ts'
 import type { Place } from './placeholders.ts'
-import { ambiguityIn } from './ambiguity.ts'
 
 export interface Answer extends SourceResult {
   where: string
@@ -42,12 +41,7 @@ export async function noteAnswers(
   const said = bad.length > 0 ? sayEach(bad, ({ problem }) => problem) : sayEach(judged, one => one.said)
   const observed = lead + withoutSecrets(redacted(said))
   requireEvidence(answers, observed)
-  const good = bad.length > 0 || source.confidential ? [] : answers.filter(({ said }) => said === undefined)
-  const caveat = good
-    .values()
-    .map(({ output, place }) => ambiguityIn(source, output, place, redacted))
-    .find(Boolean)
-  return { value: answers, satisfied: bad.length === 0, observed, ...(caveat && { caveat }) }
+  return { value: answers, satisfied: bad.length === 0, observed }
 }
 
 /** A "no" decides. Otherwise this throws if an answer is unknown, which makes the assertion inconclusive. */

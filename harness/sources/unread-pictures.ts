@@ -12,7 +12,7 @@ interface Pictured {
   selector: Selector
 }
 
-/** Names one such value, a red one if there is any, with its exact read. */
+/** Names one such value, a red one if there is any, with its exact read. It completes the sentence `node-1 …`. */
 export function unreadPictureIn({ layout }: Output, isKept: (line: string) => boolean): string | undefined {
   const { tables = [], fields = [] } = layout ?? {}
   const inTables = tables.flatMap(table => {
@@ -36,8 +36,8 @@ export function unreadPictureIn({ layout }: Output, isKept: (line: string) => bo
   const { colours = [] } = pictured.cell
   const check = sayKeys({ ...pictured.selector, attribute: colours.length > 0 ? 'colour' : 'class' })
   return (
-    `the text match has not read ${pictured.place}, which is only an icon or a colour` +
-    `${colours.length > 0 ? ` (${colours.join(', ')})` : ''}. ` +
-    `For an exact read, write \`${check}\` with the healthy value in \`equals\``
+    `showed ${pictured.place} only as an icon or a colour` +
+    `${colours.length > 0 ? ` (${colours.join(', ')})` : ''}, which \`absent\` cannot read. ` +
+    `Write \`${check}\` with the healthy value in \`equals\`, or select a column with \`cell\``
   )
 }

@@ -16,8 +16,6 @@ export type PollResult<T> = {
   observed: string
   /** no later poll could make up for this one, so `eventually` fails now */
   final?: boolean
-  /** why a good result proves less than it seems to */
-  caveat?: string | undefined
   /** @internal the expected facts that are listed under `notChecked`, and were not compared */
   leftOut?: Unreadable[]
 }

@@ -34,7 +34,8 @@ function problemWith(entry: Entry, output: string | null): Promise<string | unde
 }
 
 test.for(Object.entries(table))('%s', async ([, entry]) => {
-  expect(await problemWith(entry, entry.healthy)).toBeUndefined()
+  const problem = await problemWith(entry, entry.healthy)
+  expect(problem).toEqual(entry.ambiguous && expect.stringContaining('Replace `expect` with `'))
   for (const output of entry.broken ?? []) expect.soft(await problemWith(entry, output), String(output)).toBeDefined()
 })
 

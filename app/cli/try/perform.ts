@@ -99,7 +99,7 @@ async function resultOf(trial: Trial, story: TrialStory, take: () => Promise<unk
   const { step, skipped, notJudged: doubt, faults: _, ...named } = trial
   story.seen = { outputs: [], pages: [] }
   story.reads = { asked: 0, answered: 0 }
-  story.caveat = story.list = undefined
+  story.list = undefined
   const answer = await take().then(
     () => 'yes' as const,
     (error: unknown) => {
@@ -116,7 +116,6 @@ async function resultOf(trial: Trial, story: TrialStory, take: () => Promise<unk
   const notJudged = step.do && answer !== 'yes' ? undefined : doubt
   const notes = [
     notJudged,
-    story.caveat,
     step.within && answer !== 'yes' && `it was read once; a run waits up to ${step.within}`,
     step.for && `it was read once; in a run it must hold for ${step.for}`,
   ].flatMap(note => note || [])

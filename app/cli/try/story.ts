@@ -15,8 +15,6 @@ type Seen = Pick<Result, 'expected' | 'observed' | 'outputs' | 'pages'>
 
 export class TrialStory extends Story {
   seen: Seen = { outputs: [], pages: [] }
-  /** why the current step's yes proves less than it seems to */
-  caveat: string | undefined
   /** lists the values of its first output */
   list: ((written: Source) => Listing) | undefined
   /** how many sources the current step has read, and how many of them have answered */
@@ -37,7 +35,6 @@ export class TrialStory extends Story {
     const look: Expectation<T>['look'] = async signal => {
       const poll = taker.during(() => expectation.look(signal))
       seen.observed = await poll.then(({ observed }) => observed, textOf)
-      this.caveat = (await poll).caveat
       return poll
     }
     try {

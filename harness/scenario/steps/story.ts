@@ -213,7 +213,6 @@ export class Story {
     this.#unsettled.add(title)
     using taker = new NoteTaker()
     let productError = false
-    let caveat: string | undefined
     let leftOut: Unreadable[] = []
     const observe = async (signal: AbortSignal): Promise<PollResult<T>> => {
       const result = await taker
@@ -225,7 +224,6 @@ export class Story {
       const mistake = mistakeInPoll(result)
       // It says nothing about the cluster.
       if (mistake) throw new AccessError('broken', mistake)
-      caveat = result.caveat
       leftOut = result.leftOut ?? []
       return result
     }
@@ -240,7 +238,6 @@ export class Story {
         ...(seenLast === undefined ? {} : { seenLast }),
         ...(outcome === 'unknown' && { productError }),
         ...(outcome === 'unknown' && wait?.blind?.name === 'UnclearAnswer' && { unclear: true }),
-        ...(outcome === 'pass' && caveat && { caveat }),
         ...(wait?.unseen ? { unseen: true } : {}),
         evidence,
       })

@@ -119,10 +119,10 @@ function measuredAmong(endpoints: EndpointCommand[], target: GenericTarget): Rep
             hasExpectedText(stdout, expect, command) &&
             !wrongValueIn({ text: stdout }, exactReadOf(endpoint)),
         ),
-      ambiguityIn: ({ stdout }) =>
-        expect
-          ? ambiguityIn({ ...exactReadOf(endpoint), expect: [expect] }, { text: stdout }, {}, redactorFor(target))
-          : undefined,
+      ambiguityIn({ stdout: text }) {
+        const why = expect && ambiguityIn({ ...exactReadOf(endpoint), expect: [expect] }, { text }, { place: {} })
+        return why ? redactorFor(target)(why) : undefined
+      },
       limitMs: answerMs,
     }
     return onAnyNode

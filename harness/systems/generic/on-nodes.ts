@@ -38,8 +38,8 @@ export interface Ran {
   stderr: string
   /** why a source other than a shell command did not say yes */
   problem?: string
-  /** why its yes may rest on the wrong value */
-  ambiguity?(): string | undefined
+  /** that is because its expected text may be in the wrong value */
+  isAmbiguous?: true | undefined
 }
 
 /** The same, with how each command that failed ended, if it printed something or did not run to its end. */

@@ -63,7 +63,7 @@ test('a source is read on the primary, and shown without secrets and with its ma
     | failover key …
     | banner …
 YES
-  expected  "hostname" (text match)
+  expected  "hostname"
   observed  b showed "hostname fw"
 `,
   })
@@ -82,7 +82,7 @@ YES`)
   expect(await tried('{ command: show links, cell: { row: ha1, column: Link }, equals: up }', ...yes)).toMatchObject({
     code: 1,
     stdout: expect.stringContaining(`NO
-  expected  Link of ha1: equal to up (exact read)
+  expected  Link of ha1: equal to up
   observed  b showed Link of ha1: down, expected up`),
   })
 })

@@ -69,15 +69,17 @@ test('a table in HTML is read too', async () => {
   expect(await whyClosed(`${url}, cell: { row: db, column: State }, equals: up`)).toContain('State of db: down')
 })
 
-test('the calibration notes the ambiguous text matches of endpoints and roles', async () => {
+test('the calibration refuses the ambiguous text matches of endpoints and roles', async () => {
   const server = createServer((_, response) => response.end('{"db":"ok","cache":"ok"}'))
   const access = accessWith(
     `onNodes: { isPrimary: { ${printing('Local: up', 'Peer: up')}, expect: up } }`,
-    `endpoints: { web: { url: "http://127.0.0.1:${await portOf(server)}/", expect: ok } }`,
+    `endpoints: { web: { url: "http://127.0.0.1:${await portOf(server)}/", expect: ok },
+  db: { ${printing('Local: up', 'Peer: down')}, expect: Local } }`,
   )
-  const said = await calibrationTrials(access.target)[0].see(access, untilEnd())
-  expect(said).toMatch(/^onNodes.isPrimary: the text match "up" is ambiguous: .*`field: Local, equals: up`/m)
-  expect(said).toMatch(/^endpoints.web: the text match "ok" is ambiguous: .*`json: \$.db, equals: ok`/m)
+  const said = await calibrationTrials(access.target)[0].see(access, untilEnd()).catch(String)
+  expect(said).toMatch(/`onNodes.isPrimary` on n1 showed "up", but in more than one .*`field: Local, equals: up`/)
+  expect(said).toMatch(/^`endpoints.web` showed "ok", but in more than one value .*`json: \$.db, equals: ok`/m)
+  expect(said).toMatch(/^`endpoints.db` on this host showed "Local", but only as the label .*equals: up`/m)
 })
 
 test('role and health', async () => {

@@ -1,11 +1,10 @@
-// The checks that Haywire offers for an output, and its notes on text matches.
+// The checks that Haywire offers for an output.
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { listingOf } from '../../../app/cli/try/values.ts'
-import { ambiguityIn } from '../../../harness/sources/ambiguity.ts'
 import { addTo } from '../../../harness/values/html/shown.ts'
 import { structureOf } from '../../../harness/values/html/structure.ts'
-import { checkOf, judged, place } from './judged.ts'
+import { judged, place } from './judged.ts'
 import * as outputs from './outputs.ts'
 
 const listed = (text, source = {}) => listingOf({ command: 'status', ...source }, { output: { text } }, place)
@@ -43,9 +42,9 @@ test('a secret on a page does not name its row', () => {
   const rows = [rowOf('tulip801', 'nms-1', 'up'), rowOf('tulip802', 'nms-2', 'down')]
   const layout = { tables: [{ titles: [], columns: [['Community'], ['Host'], ['State']], rows }], fields: [] }
   const output = { text: rows.flatMap(({ lines }) => lines).join('\n'), layout }
-  const note = ambiguityIn(checkOf('expect: up'), output, place, same => same)
-  expect(note).toContain('cell: { row: { Host: nms-1 }, column: State }')
-  expect(JSON.stringify([note, listingOf({ page: '/' }, { output }, place)])).not.toContain('tulip')
+  const problem = judged('expect: up', output).problem
+  expect(problem).toContain('cell: { row: { Host: nms-1 }, column: State }')
+  expect(JSON.stringify([problem, listingOf({ page: '/' }, { output }, place)])).not.toContain('tulip')
 })
 
 test('nor does it name the section of a field in its row', () => {
@@ -65,51 +64,4 @@ test('`expect` narrows a long list', () => {
   expect(listed(text, { expect: ['lag'] }).values.map(({ check }) => check)).toEqual([
     `{ command: status, metric: 'lag{n="a"}', equals: '3' }`,
   ])
-})
-
-const noteOn = (keys, text) => ambiguityIn(checkOf(keys), { text }, place, same => same)
-
-test('the note on a text match says what is ambiguous, and offers the exact check', () => {
-  expect(noteOn('only: Replica, expect: streaming', outputs.members)).toBe(
-    'the text match "streaming" is ambiguous: it is in State of n3: streaming, but not in State of n2: start failed. ' +
-      'To read that value exactly, write `cell: { row: { Role: Replica }, column: State }, equals: streaming`',
-  )
-})
-
-test.for([
-  ['only: ^ha1, expect: up', outputs.interfaces],
-  ['only: n2, expect: online', outputs.json],
-  ['only: Replica, expect: streaming', outputs.members],
-])('%s holds on a broken cluster, and the first check in its note fails', ([keys, text]) => {
-  const [, offered] = /`(.+?)`/.exec(noteOn(keys, text))
-  expect([judged(keys, text).answer, judged(offered, text).answer]).toEqual([true, false])
-})
-
-test.for([
-  [
-    'expect: Started $HAYWIRE_PRIMARY',
-    outputs.resources,
-    'but not in column 3 of fence-a: Started n2; column 3 of vip',
-  ],
-  ['only: vip, expect: Started n1', '* vip  (ocf:heartbeat:IPaddr2):  Started n1 (UNCLEAN)', 'it is only a part of'],
-  ['expect: Active', 'Local: Active\nPeer: Active', '`field: Local, equals: Active` or `field: Peer, equals: Active`'],
-])('%s is ambiguous', ([keys, text, words]) => {
-  expect(noteOn(keys, text)).toContain(words)
-})
-
-test.for([
-  ["expect: 'Role: active'", 'Role: active\nPeer: up'],
-  ["expect: 'Role:'", 'Role: standby'],
-  ['expect: OK', 'OK'],
-  ['expect: Welcome', 'Welcome to the shop\nIt is open today'],
-  ['field: Local, equals: Active', 'Local: Active\nPeer: Active'],
-])('%s is not ambiguous', ([keys, text]) => {
-  expect(noteOn(keys, text)).toBeUndefined()
-})
-
-test("a cell's colour is no second value that lacks the text", () => {
-  const cells = [{ text: 'Replication' }, { text: 'Running', colours: ['green'] }]
-  const table = { titles: [], columns: [['Service'], ['Status']], rows: [{ cells, lines: ['Replication Running'] }] }
-  const output = { text: 'Replication Running', layout: { tables: [table], fields: [] } }
-  expect(ambiguityIn(checkOf('expect: Running'), output, place, same => same)).toBeUndefined()
 })

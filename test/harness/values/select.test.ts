@@ -234,12 +234,12 @@ test.for([
 })
 
 test.for([
-  [`cell: { row: ha1, column: Link }, equals: up`, 'Link of ha1: equal to up (exact read)'],
-  [`json: $.a, oneOf: [b, $HAYWIRE_PRIMARY], count: 2`, '$.a: one of b, <the primary> and 2 in all (exact read)'],
-  [`field: Role, noneOf: a, expect: b`, 'Role: none of a (exact read) and "b" (text match)'],
-  [`extract: 'Active\\s+server \\((\\S+)\\)', equals: a`, 'Active server: equal to a (exact read)'],
-  [`extract: 'a|b (c)', equals: a`, 'each match of a|b (c): equal to a (exact read)'],
-  [`expect: up`, '"up" (text match)'],
+  [`cell: { row: ha1, column: Link }, equals: up`, 'Link of ha1: equal to up'],
+  [`json: $.a, oneOf: [b, $HAYWIRE_PRIMARY], count: 2`, '$.a: one of b, <the primary> and 2 in all'],
+  [`field: Role, noneOf: a, expect: b`, 'Role: none of a and "b"'],
+  [`extract: 'Active\\s+server \\((\\S+)\\)', equals: a`, 'Active server: equal to a'],
+  [`extract: 'a|b (c)', equals: a`, 'each match of a|b (c): equal to a'],
+  [`expect: up`, '"up"'],
 ])('reports describe %s', ([keys, words]) => {
   expect(expectationOf(checkOf(keys))).toBe(words)
 })

@@ -12,6 +12,7 @@ export interface Entry {
   endpoint?: Record<string, unknown>
   healthy: string
   broken?: (string | null)[]
+  ambiguous?: true
   refused?: string
 }
 

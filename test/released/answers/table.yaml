@@ -4,10 +4,12 @@
 # check    a check, which reads the file $OUTPUT unless it has a `url` or `clientCommand`
 # endpoint or else an endpoint, whose URL serves the output
 # broken   outputs that must not pass. null is a missing file
+# ambiguous the text may be in the wrong value, so the answer is now unknown, with an exact read to write instead
 # refused  the release that did not say yes, if there is one. verify.ts checks that against a checkout
 
 # Labels that resemble a text of `absent`
 bond:
+  ambiguous: true
   check: { expect: 'MII Status: up', absent: down }
   refused: 2dec18ef
   healthy: |
@@ -50,6 +52,7 @@ replica:
     - "Slave_IO_Running: Yes\n      Last_Error: Duplicate entry '1' for key 'PRIMARY'\n    Skip_Counter: 0"
     - "Slave_IO_Running: Yes\n      Last_Error:\nDuplicate entry"
 pcs:
+  ambiguous: true
   check: { expect: partition with quorum, absent: [OFFLINE, FAILED, Stopped] }
   healthy: |
     * Current DC: fw-a (version 2.1.5) - partition with quorum
@@ -102,6 +105,7 @@ error-metric:
     db_up 1
   broken: ["db_errors_total{kind=\"io\"} 4\ndb_up 1", "db_state{is=\"ERROR\"} 0\ndb_up 1"]
 drbd:
+  ambiguous: true
   check: { expect: UpToDate, absent: [Inconsistent, Outdated] }
   healthy: "r0 role:Primary\n  disk:UpToDate\n  fw-b role:Secondary\n    peer-disk:UpToDate"
   broken: ["r0 role:Primary\n  disk:UpToDate\n    peer-disk:Outdated"]
@@ -301,10 +305,12 @@ ipv4:
   healthy: inet 192.0.2.10/24
   broken: [inet 192.0.2.100/24]
 ipv6:
+  ambiguous: true
   check: { expect: '2001:db8::10' }
   healthy: eth0  UP  2001:db8::10:1/64 2001:db8::10/128
   broken: ['eth0  UP  2001:db8::10:1/64', 'eth0  UP  fd00:2001:db8::10/64']
 ipv6-in-a-sentence:
+  ambiguous: true
   check: { expect: ['2001:db8::10', 'addr:2001:db8::11', '2001:db8::12', 'fe80::'] }
   healthy: "2001:db8::10: alive\naddr:2001:db8::11%eth0\n2001:db8::12:26379\nfe80::1"
 selected-address:
@@ -340,10 +346,12 @@ expected-attention:
   check: { expect: ACTIVE(!) }
   healthy: '1 (local)  ACTIVE(!)  fw-a'
 role-in-brackets:
+  ambiguous: true
   check: { expect: [Active, Online] }
   healthy: "State: Active (primary)\nLink: Online (LACP)"
   broken: ["State: Active (degraded)\nLink: Online"]
 unit:
+  ambiguous: true
   check: { expect: active, absent: [inactive, failed] }
   healthy: 'Active: active (running) since Sun 2027-01-03 01:00:00 UTC; 2h ago'
   broken: ['Active: inactive (dead)']

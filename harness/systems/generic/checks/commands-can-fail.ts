@@ -9,7 +9,7 @@ import { takenIn } from '../../../checks/analysis/samples.ts'
 import { fromTo } from '../../../checks/analysis/format.ts'
 import type { TimeWindow } from '../../../checks/analysis/windows.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
-import { ambiguityCaveats, costCaveats, remoteCaveats } from '../sampler/caveats.ts'
+import { costCaveats, remoteCaveats } from '../sampler/caveats.ts'
 import { calibrationsIn } from '../sampler/pace.ts'
 import { records } from '../writes.ts'
 import { endpoints } from './endpoints.ts'
@@ -28,7 +28,7 @@ export const commandsCanFail: ReactiveCheck = {
     conclude({ broken: [], missing: problemsIn(view), seen: () => finding('no command succeeded where it must fail') }),
   measure: view => ({
     caveats: [
-      ...[costCaveats, ambiguityCaveats, remoteCaveats].flatMap(caveatsOf => caveatsOf(calibrationsIn(view))),
+      ...[costCaveats, remoteCaveats].flatMap(caveatsOf => caveatsOf(calibrationsIn(view))),
       ...healthCaveats(view),
     ],
   }),

@@ -15,7 +15,6 @@ import { whyUnmet } from './preconditions.ts'
 import { Sources } from './sources.ts'
 import { requireValidSyntax } from './change.ts'
 import { placesOf } from '../../../sources/where.ts'
-import { isTextMatch } from '../../../sources/conditions.ts'
 
 type Trial = CommandInspection<GenericTarget>['see']
 
@@ -61,7 +60,7 @@ function tryCheck(name: string, check: NamedCheck): Trial {
       signal,
     )
     if (mustHold && !result.satisfied) throw new Error(withOutput(result.observed, output))
-    const now = result.observed + (result.caveat ? `; ${result.caveat}` : isTextMatch(check) ? ' (text match)' : '')
+    const now = result.observed
     if (mustHold) return withOutput(now, output)
     if (momentsOf(check).length === 0) return withOutput(`only checked by steps; now: ${now}`, output)
     if (result.satisfied && !momentsOf(check).includes('during'))

@@ -15,7 +15,6 @@ import { selected, type Judgement, type Judging } from '../../../sources/conditi
 import { withStrictScript } from '../../../sources/read-command.ts'
 import { wantsMarkup } from '../../../sources/read-url.ts'
 import { isExact } from '../../../values/exact-read.ts'
-import { ambiguityIn } from '../../../sources/ambiguity.ts'
 import { unlessSlow, UserPattern } from '../../../text/user-pattern.ts'
 
 /** The reads of one sample of one node. Questions that differ only in what they look for share a read. */
@@ -57,17 +56,11 @@ export async function askSource(access: Access, node: string, source: Source, as
   if (answer) {
     const upstream = (): string =>
       said.exact ? upstreamIn(said.exact.values) : (valueIn(source, selected(read.text, source, judging)) ?? '')
-    if (about === 'upstream') return { code: codes.yes, stdout: redacted(upstream()), stderr: '' }
-    return {
-      code: codes.yes,
-      stdout: '',
-      stderr: '',
-      ambiguity: () => ambiguityIn(source, output, judging.place, redacted),
-    }
+    return { code: codes.yes, stdout: about === 'upstream' ? redacted(upstream()) : '', stderr: '' }
   }
   const unanswered = read.isRejected ? codes.rejected : read.timedOut ? codes.timedOut : codes.unknown
   const code = answer === null ? unanswered : about === 'upstream' ? codes.failed : codes.no
-  return { code, stdout: '', stderr: '', problem: redacted(problem ?? '') }
+  return { code, stdout: '', stderr: '', problem: redacted(problem ?? ''), isAmbiguous: said.isAmbiguous }
 }
 
 /** Conditions also decide whether a pipeline fails with any of its parts, and what is read of a response or a page. */

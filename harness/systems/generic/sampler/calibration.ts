@@ -11,13 +11,13 @@ import { features } from '../features.ts'
 import { staysRunning } from '../repeated-client.ts'
 import type { GenericTarget } from '../target.ts'
 import { servicesOf } from '../topology/members.ts'
-import { ambiguityCaveats, costCaveats, remoteCaveats } from './caveats.ts'
+import { costCaveats, remoteCaveats } from './caveats.ts'
 import { statusCommandsOn, type RepeatedCommand } from './commands.ts'
 import { notInstalled } from './installed.ts'
 import { measureCommand, type Measurement } from './measure.ts'
 import { calibrationProbe, paceFor, pollRestMs, type Cost } from './pace.ts'
 import { endpointEveryMs, endpointIntervalFor } from './slowing.ts'
-import { endpointAmbiguities } from '../endpoint-ambiguity.ts'
+import { endpointAmbiguities, textEndpointsOf } from '../endpoint-ambiguity.ts'
 
 export async function calibrate(access: Access<GenericTarget>, signal: AbortSignal): Promise<Calibrated> {
   const { target } = access
@@ -29,15 +29,12 @@ export async function calibrate(access: Access<GenericTarget>, signal: AbortSign
   const others = await measureAll(access, featureCommandsOf(target, primaryIn(status, target)), signal)
   const measured = [...status, ...endpoints, ...others]
   return {
-    problems: [...problemsIn(measured), ...(await notInstalled(access, signal))],
-    samples: [
-      ...measured.map(one => ({
-        probe: calibrationProbe,
-        ...(one.node && { node: one.node }),
-        value: calibrationOf(one, measured),
-      })),
-      ...ambiguities.map(value => ({ probe: calibrationProbe, value })),
-    ],
+    problems: [...problemsIn(measured), ...ambiguities, ...(await notInstalled(access, signal))],
+    samples: measured.map(one => ({
+      probe: calibrationProbe,
+      ...(one.node && { node: one.node }),
+      value: calibrationOf(one, measured),
+    })),
   }
 }
 
@@ -55,13 +52,12 @@ export function calibrationTrials(target: GenericTarget): CommandInspection<Gene
       .map(sayCost)
     return [
       ...costs,
-      ...ambiguityCaveats(byNode),
       ...remoteCaveats(byNode),
       ...costCaveats(byNode).map(caveat => `warning: ${caveat}. Use a lighter command`),
     ].join('\n')
   }
   const commands = [...statusCommandsOf(target), ...measuredEndpoints(target), ...featureCommandsOf(target, undefined)]
-  return commands.length > 0 ? [{ key: 'commands.calibration', see }] : []
+  return commands.length + textEndpointsOf(target).length > 0 ? [{ key: 'commands.calibration', see }] : []
 }
 
 function statusCommandsOf(target: GenericTarget): RepeatedCommand[] {
@@ -111,7 +107,7 @@ function problemsIn(measured: Measurement[]): string[] {
 }
 
 function calibrationOf(measured: Measurement, all: Measurement[]): Calibration {
-  const { key, node, probe, runs, cpuMs, tookMs, ask, ambiguity } = measured
+  const { key, node, probe, runs, cpuMs, tookMs, ask } = measured
   const together = all.filter(other => other.node === node && (ask ? other.ask : other.probe === probe))
   const sum = (part: keyof Cost): number => together.reduce((total, other) => total + other[part], 0)
   const sampled = probe && paceFor(probe, { cpuMs: sum('cpuMs'), tookMs: sum('tookMs') })
@@ -125,7 +121,6 @@ function calibrationOf(measured: Measurement, all: Measurement[]): Calibration {
     ...(ask && { fromHost: true }),
     ...(sampled && { sampled }),
     ...(slowed && { slowed }),
-    ...(ambiguity && { ambiguity }),
   }
 }
 

@@ -32,11 +32,6 @@ function slowingCaveats(all: Calibration[]): string[] {
   )
 }
 
-export function ambiguityCaveats(byNode: Calibration[][]): string[] {
-  const byKey = new Map(byNode.flat().flatMap(({ key, ambiguity }) => (ambiguity ? [[key, ambiguity]] : [])))
-  return Array.from(byKey, ([key, ambiguity]) => `${key}: ${ambiguity}`)
-}
-
 export function remoteCaveats(byNode: Calibration[][]): string[] {
   const everyMs = rolePeriodMs(byNode.flat().filter(({ fromHost }) => fromHost))
   if (everyMs === 0) return []

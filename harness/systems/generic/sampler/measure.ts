@@ -19,8 +19,6 @@ export interface Measurement extends RepeatedCommand, Cost {
   succeeds: boolean
   /** why no verdict may rest on this command */
   problem?: string
-  /** why its answer may rest on the wrong value */
-  ambiguity?: string | undefined
 }
 
 const thisHost = 'this host'
@@ -57,7 +55,6 @@ export async function measureCommand(
     cpuMs: mean('cpuMs'),
     tookMs: mean('tookMs'),
     ...(problem && { problem }),
-    ambiguity: runs[0]?.code === 0 ? (runs[0].ambiguity?.() ?? asked.ambiguityIn?.(runs[0])) : undefined,
   }
 }
 
@@ -132,6 +129,9 @@ function isLate({ code, tookMs }: Ran & Cost, limitMs = Infinity): boolean {
 function problemIn(runs: (Ran & Cost)[], asked: RepeatedCommand, absent: string | undefined): string | undefined {
   const { key, node = thisHost, limitMs } = asked
   if (absent !== undefined) return asked.ask ? `\`${key}\` on ${node}: ${absent}` : sayAbsent(key, node, absent)
+  const served = runs.find(({ code }) => code === 0)
+  const ambiguity = runs.find(({ isAmbiguous }) => isAmbiguous)?.problem ?? (served && asked.ambiguityIn?.(served))
+  if (ambiguity) return withoutSecrets(`\`${key}\` on ${node} ${ambiguity}`)
   if (limitMs && runs.every(run => isLate(run, limitMs)))
     return (
       `\`${key}\` takes ${sayMs(Math.min(...runs.map(({ tookMs }) => tookMs)))} or more without any fault, ` +

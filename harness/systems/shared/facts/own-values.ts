@@ -21,8 +21,12 @@ export function saysHowToRead(own: OwnReading): boolean {
 /** Throws `Unreadable` unless the output gives the values for certain. An empty list needs evidence too. */
 export function valuesBy({ means = {}, ...source }: OwnReading, fact: FactName, judged: Judged): string[] {
   const { only, ignore, exitCode, acceptStatus } = source
-  const shows = (text: string): boolean =>
-    judged({ only, ignore, exitCode, acceptStatus, expect: [text] }).answer === true
+  const shows = (text: string): boolean => {
+    const { answer, isAmbiguous } = judged({ only, ignore, exitCode, acceptStatus, expect: [text] })
+    if (isAmbiguous && !selects(source))
+      throw new Unreadable(`${sayText(text)} may be in the wrong value: add a selector, such as \`field\` or \`cell\``)
+    return answer === true
+  }
   const meant = Object.keys(means).filter(value => means[value]?.some(shows))
   if (!selects(source)) return valuesShown(meant, means, fact)
   const { answer, problem, exact } = judged({ ...source, count: `at least ${fact.isList ? 0 : 1}` }, true)

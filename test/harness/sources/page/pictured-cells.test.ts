@@ -1,7 +1,6 @@
 // A cell has its title, class and colour, and a step chooses from a list that a script draws.
 import { afterAll, describe, expect, test } from 'vitest'
 import { findBrowser, KeptBrowser } from '../../../../harness/access/browser/browser.ts'
-import { ambiguityIn } from '../../../../harness/sources/ambiguity.ts'
 import { siteReader, verdictOf } from './judged.ts'
 
 describe.skipIf(!findBrowser()).concurrent('with a browser', () => {
@@ -28,12 +27,12 @@ describe.skipIf(!findBrowser()).concurrent('with a browser', () => {
     expect(verdictOf(await read(hardware, { cell, ...keys }))).toBe(verdict)
   })
 
-  test('a text match says that it has not read the dot', async () => {
+  test('`absent` cannot read the dot', async () => {
     const source = { expect: ['PSU 2'], absent: ['Failed', 'Fault'] }
-    const { output } = await read(hardware, source)
-    expect(ambiguityIn(source, output, {}, text => text)).toBe(
-      'the text match has not read Status of PSU 2, which is only an icon or a colour (red). For an exact read, write ' +
-        '`cell: { row: PSU 2, column: Status }, attribute: colour` with the healthy value in `equals`',
+    expect(verdictOf(await read(hardware, source))).toBe(
+      'unknown: showed Status of PSU 2 only as an icon or a colour (red), which `absent` cannot read. Write ' +
+        '`cell: { row: PSU 2, column: Status }, attribute: colour` with the healthy value in `equals`, ' +
+        'or select a column with `cell`',
     )
   })
 

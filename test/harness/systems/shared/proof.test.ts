@@ -270,7 +270,12 @@ describe('on a console', () => {
   }
 
   const unmade = { clientCommand: 'false' }
-  const proven = { on: 'a', undo: 'user delete monitor', prove: { command: 'user list', expect: 'monitor' }, within }
+  const proven = {
+    on: 'a',
+    undo: 'user delete monitor',
+    prove: { command: 'user list', only: 'monitor', expect: 'monitor' },
+    within,
+  }
 
   test.for([
     [['admin', 'monitor'], 'unknown: could not check: a already shows the change, so nothing was done'],

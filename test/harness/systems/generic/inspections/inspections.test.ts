@@ -73,12 +73,12 @@ test.each([
 test.each([
   [
     { command: 'echo at $HAYWIRE_PRIMARY', expect: 'at $HAYWIRE_PRIMARY' },
-    'n1 and n2 showed "at n1", while n1 is primary (text match)\n| at n1',
+    'n1 and n2 showed "at n1", while n1 is primary\n| at n1',
   ],
   [{ clientCommand: 'echo $HAYWIRE_NODE', on: 'standbys' }, 'n2 succeeded: "n2", while n1 is primary\n| n2'],
   [
     { command: 'echo no quorum >&2; exit 2', exitCode: 2, expect: 'no quorum' },
-    'n1 and n2 showed "no quorum" (text match)\n| no quorum',
+    'n1 and n2 showed "no quorum"\n| no quorum',
   ],
   [
     { command: 'echo at n10', expect: 'at $HAYWIRE_PRIMARY' },
@@ -100,7 +100,7 @@ test.each([
   ],
   [
     { command: 'printf "waiting\\rready  "', expect: 'ready', absent: 'waiting' },
-    'n1 and n2 showed "ready" and no "waiting" (text match)\n| ready',
+    'n1 and n2 showed "ready" and no "waiting"\n| ready',
   ],
   [
     { command: 'echo Error: no socket >&2', absent: 'OFFLINE' },
@@ -108,13 +108,10 @@ test.each([
       'n1 and n2 printed the error "Error: no socket", but reported success: fix it, and add `expect`\n' +
       '| Error: no socket',
   ],
-  [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'n1 and n2 showed no "OFFLINE" (text match)\n| error: 0'],
+  [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'n1 and n2 showed no "OFFLINE"\n| error: 0'],
   [{ clientCommand: 'echo n2 down', absent: '$HAYWIRE_NODE down' }, 'FAILS n2 showed "n2 down"\n| n2 down'],
   [{ command: 'yes' }, failsEverywhere('checks') + 'n1 and n2 gave more than 256 KiB of text'],
-  [
-    { command: 'echo up', expect: 'up', when: 'step' },
-    'only checked by steps; now: n1 and n2 showed "up" (text match)\n| up',
-  ],
+  [{ command: 'echo up', expect: 'up', when: 'step' }, 'only checked by steps; now: n1 and n2 showed "up"\n| up'],
   [
     { command: 'true', when: 'no-quorum' },
     'FAILS it holds on the healthy cluster too, so it cannot show a loss of quorum',
@@ -177,7 +174,7 @@ test('a URL follows redirects, may name the primary, and needs a good status', a
   await once(server, 'listening')
   const site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   expect(await tried('checks', { url: `${site}/$HAYWIRE_PRIMARY`, expect: 'fine' })).toBe(
-    `${site}/n1 showed "fine", while n1 is primary (text match)\n| fine`,
+    `${site}/n1 showed "fine", while n1 is primary\n| fine`,
   )
   expect(await tried('checks', { url: `${site}/n2`, expect: 'fine' })).toBe(
     `FAILS ${site}/n2 answered 503: "fine"\n| fine`,
@@ -223,7 +220,7 @@ test.each([
   ['checks', '', { expect: 'Sign in' }, false],
   ['checks', 'n1,n2', { absent: 'OFFLINE' }, false],
 ] as const)('%s on a login form beside %j, with %j, has checked nothing: %s', async (key, beside, keys, isEmpty) => {
-  const server = createServer((_, response) => response.end(`Acme ${beside} <input type="password"> Sign in`))
+  const server = createServer((_, response) => response.end(`Acme ${beside}\n<input type="password">\nSign in`))
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void server.close())
   const said = await tried(key, { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, ...keys })
