@@ -1,8 +1,9 @@
 // `haywire import`: writes a test plan from the test cases in an Excel, Word or CSV file.
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { basename, dirname, parse } from 'node:path'
 import { Command, InvalidArgumentError } from 'commander'
 import { haywireCommand } from '../../harness/host/installation.ts'
+import { writeWhole } from '../../harness/host/write-whole.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { count, sayFirst } from '../../reports/say.ts'
 import { isPlanFile } from '../catalogue/test-plan/in-run.ts'
@@ -72,13 +73,14 @@ function summaryOf({ plan: { cases }, columns, rows, notes }: Imported, out: str
 }
 
 function writeNew(path: string, text: string): void {
+  const refusal = (why: string, cause?: unknown): ExitError =>
+    new ExitError(exitCodes.usage, `${path} ${why}. Name another file with --out`, { cause })
+  if (existsSync(path)) throw refusal('already exists')
   try {
     mkdirSync(dirname(path), { recursive: true })
-    writeFileSync(path, text, { flag: 'wx' })
+    writeWhole(path, text)
   } catch (cause) {
-    const { code, syscall } = cause as NodeJS.ErrnoException
-    const why = code === 'EEXIST' && syscall === 'open' ? 'already exists' : `cannot be written: ${messageOf(cause)}`
-    throw new ExitError(exitCodes.usage, `${path} ${why}. Name another file with --out`, { cause })
+    throw refusal(`cannot be written: ${messageOf(cause)}`, cause)
   }
 }
 

@@ -69,9 +69,24 @@ export class Columns {
     return same.length > 1 && !this.#startsWithId(cells)
   }
 
-  /** If no headings are known, the first row that fills all the columns that the user named. */
-  firstNamedRow(rows: Row[]): Row | undefined {
+  /** A row that begins with "Steps" heads a list, and labels no value, if numbered rows of its width follow. */
+  aboveNumberedRows(rows: Row[]): Row | undefined {
+    return rows.find(({ cells }, at) => {
+      const [first, ...others] = filled(cells)
+      if (!first || others.length < 2 || !this.meaningsOf(first.text).includes('steps')) return false
+      const below = rows.slice(at + 1).filter(row => filled(row.cells).length > 1)
+      const isNumbered = (row?: Row): boolean => isStepNumber(row?.cells[cells.indexOf(first)]?.text ?? '')
+      return isNumbered(below[0]) && isNumbered(below[1]) && !isStepNumber(others[0]?.text ?? '')
+    })
+  }
+
+  /**
+   * If no headings are known, the first row that fills all the columns that the user named. A letter fits any table, so
+   * letters alone find a header only with `byLetters`.
+   */
+  firstNamedRow(rows: Row[], byLetters: boolean): Row | undefined {
     const named = this.#named
+    if (!byLetters && named.every(isLetter)) return undefined
     if (!named.some(({ field }) => field === 'steps' || field === 'expected')) return undefined
     return rows.find(({ cells }) => {
       const columns = filled(cells).map(cell => columnOf(cell, cells))
@@ -104,6 +119,9 @@ export class Columns {
         const [column = fitting[0]] = used
         if (column) choice.set(column, { meaning: field, rank })
       }
+    const [first] = columns
+    if (first && !choice.has(first) && this.#lacks(choice, 'id') && hasOnlyIds(first))
+      choice.set(first, { meaning: 'id', rank: ranks.vague })
     return choice
   }
 
@@ -149,8 +167,19 @@ export function isStepNumber(text: string): boolean {
   return /^(?:step|[ée]tape|passo|步骤)?\s*\d[\d.]*[a-z)]?$/i.test(text)
 }
 
-function isCalled({ heading, letter }: Omit<Column, 'values'>, { column }: NamedColumn): boolean {
-  if (/^[A-C]?[A-Z]$/i.test(column)) return letter === column.toUpperCase()
+function isLetter({ column }: NamedColumn): boolean {
+  return /^[A-C]?[A-Z]$/i.test(column)
+}
+
+/** Below an unknown heading, different values such as `HA-7` and `HA-9`. */
+function hasOnlyIds({ heading, values }: Column): boolean {
+  const areIds = values.every(value => looksLikeId(value) && !isStepNumber(value))
+  return !isHeading(heading) && values.length > 1 && areIds && new Set(values).size === values.length
+}
+
+function isCalled({ heading, letter }: Omit<Column, 'values'>, named: NamedColumn): boolean {
+  const { column } = named
+  if (isLetter(named)) return letter === column.toUpperCase()
   // In a very wide table, ID is still a heading.
   if (letter === column && !isHeading(column)) return true
   return heading !== '' && keyOf(heading) === keyOf(column)

@@ -17,7 +17,10 @@ interface Found {
 
 export function casesIn(parts: Table[], reading: Reading): Found {
   const tables = rejoined(parts, reading)
-  const layout = new Layout(reading)
+  const layout = new Layout(
+    reading,
+    tables.some(({ rows }) => rows.some(row => reading.columns.isHeader(row))),
+  )
   for (const table of tables) layout.read(table)
   return layout.finish(tables)
 }
@@ -52,8 +55,12 @@ class Layout {
   #caption: Row | undefined
   #captions = new Set<Row>()
 
-  constructor(reading: Reading) {
+  /** whether any table of the document has known headings */
+  readonly #hasHeader: boolean
+
+  constructor(reading: Reading, hasHeader: boolean) {
     this.#reading = reading
+    this.#hasHeader = hasHeader
   }
 
   read({ rows: all, heading, paragraphs, place }: Table): void {
@@ -92,7 +99,8 @@ class Layout {
     const { columns } = this.#reading
     const headers = new Set(rows.filter(row => columns.isHeader(row)))
     const isForm = rows.some(row => labelledIn(row, columns).length === 1 && this.#startsWith(row, 'steps'))
-    const named = headers.size > 0 || isForm ? undefined : columns.firstNamedRow(rows)
+    const numbered = headers.size > 0 ? undefined : columns.aboveNumberedRows(rows)
+    const named = headers.size > 0 || isForm ? numbered : (columns.firstNamedRow(rows, !this.#hasHeader) ?? numbered)
     if (named) headers.add(named)
     if (headers.size === 0 && this.#isTransposed(rows))
       throw new NotImportable(`${place} has one case in each column. Transpose it, so that each case has a row`)

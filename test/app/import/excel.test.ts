@@ -106,3 +106,22 @@ test('a value beyond the limit is refused, not dropped', async () => {
   const file = await workbook(sheet([], { cells: new Map([['10000,0', { value: 'late' }]]) }))
   await expect(imported(file)).rejects.toThrow('more than 10000 rows')
 })
+
+test('a letter names no column of a sheet without cases, and ids need no known heading', async () => {
+  const needs = {
+    name: 'Needs',
+    rows: [
+      ['Need', 'Wording', 'Version'],
+      ['R-1', 'It fails over', '1'],
+    ],
+  }
+  const rows = [
+    ['Which', 'Title', 'What to do', 'Expected'],
+    ['HA-7', 'Loss', 'Stop', 'Up'],
+    ['HA-9', 'Link', 'Pull', 'On'],
+  ]
+  const { cases } = await imported(await workbook(needs, { name: 'HA', rows }), {
+    column: [{ field: 'steps', column: 'C' }],
+  })
+  expect(cases).toEqual(['HA-7 | Loss | Stop => Up', 'HA-9 | Link | Pull => On'])
+})

@@ -207,6 +207,7 @@ test.for<[string, string]>([
 test.for<[string, string]>([
   ['ID,Steps,Procedure,Expected\n1,a,b,c', 'B "Steps" and C "Procedure" could each be the column "steps"'],
   ['ID,Steps,Soll\n1,a,b', 'no heading means "expected". If it is one of C "Soll", add --column expected=LETTER'],
+  ['Steps,Owner,Feature\nFailover\n1,Ann,It moves\n2,Ann,It returns', 'If it is one of B "Owner", C "Feature"'],
   ['Fall,Schritt,Soll\n1,a,b', 'row 1: A "Fall", B "Schritt", C "Soll"'],
   [`${header}1,T,Stop, then start,Up`, 'row 2 has more cells than there are headings'],
   [`${header}1,T,"Stop,Up\n2,U,"Start",Up`, 'row 2 has a double quote that does not enclose its cell'],
