@@ -1,6 +1,7 @@
 # A MongoDB replica set. docs/clusters/presets.md says what it needs, and how to give it credentials.
 system: generic
 recognize: (^|/)(mongod?|mongodb(-(community|enterprise)-server)?|percona-server-mongodb)($|[ :@])|^MONGODB_REPLICA_SET_MODE$
+unsupported: { '\bmongos\b|--shardsvr|--configsvr': sharded clusters are not supported }
 endpoints:
   mongodb: tcp://NODE:27017
   # Secondaries accept connections while there is no primary, so only a query shows the outage.

@@ -37,6 +37,7 @@ const outline = z.object({
   compose: z.string(),
   nodes: z.array(node).optional(),
   recognize: pattern.optional(),
+  unsupported: z.record(pattern, z.string()).catch({}),
   onWitnesses: z.object({ recognize: pattern.optional() }).optional(),
   activeActive: z.unknown().optional(),
   workload: z.unknown().optional(),
@@ -75,7 +76,7 @@ export function deploymentOf(content: unknown, path: string, merged?: Content): 
   const voters = witnessesOf([...members.values()], witnesses).filter(({ sharesNetwork }) => !sharesNetwork)
   const untested = others
     .filter(other => voters.includes(other) || !leadsTo(entrances, other))
-    .map(other => (voters.includes(other) ? asUnlisted(other) : asUntested(other, doors)))
+    .map(other => (voters.includes(other) ? asUnlisted(other) : asUntested(other, doors, members)))
   return {
     keys: { nodes, doors },
     services,
@@ -104,11 +105,17 @@ function asUnlisted({ name }: Service): UntestedPart {
   return { id: serviceId(name), why, voterAddresses: [] }
 }
 
-function asUntested(service: Service, endpoints: Endpoints): UntestedPart {
+function asUntested(service: Service, endpoints: Endpoints, members: Map<string, Service>): UntestedPart {
   const id = serviceId(service.name)
   if (!isServer(service)) return { id, why: 'a setup job or an idle tool', notApplicable: true }
-  if (!isProxy(service)) return { id, why: withoutRole }
-  const [port = 'PORT', ...more] = likelyPorts(service, endpoints)
+  const ports = likelyPorts(service, endpoints)
+  // Whatever its name, a server that listens and needs the nodes may be the clients' way to them.
+  const needsNodes = members.values().some(({ name }) => service.dependsOn.includes(name))
+  if (!isProxy(service) && !(needsNodes && ports.length > 0)) return { id, why: withoutRole }
+  const [port = 'PORT', ...more] = ports
   const line = `endpoints: { proxy: 'tcp://${service.name}:${port}' }`
-  return { id, why: `if clients use this proxy, add \`${line}\`${more.map(other => `, or port ${other}`).join('')}` }
+  return {
+    id,
+    why: `if clients connect through it, add \`${line}\`${more.map(other => `, or port ${other}`).join('')}`,
+  }
 }

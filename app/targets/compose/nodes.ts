@@ -12,9 +12,17 @@ type Node = ComposeService & { role?: 'witness' }
 /** The nodes for the target file at `path`. Throws ExitError 2 if they are unclear. */
 export function chosenNodes(
   { eligible, witnesses }: { eligible: Service[]; witnesses: Service[] },
-  { compose, recognize }: { compose: string; recognize?: string | undefined },
+  {
+    compose,
+    recognize,
+    unsupported = {},
+  }: { compose: string; recognize?: string | undefined; unsupported?: Record<string, string> },
   path: string,
 ): Node[] {
+  for (const [command, why] of Object.entries(unsupported)) {
+    const found = eligible.find(service => new RegExp(command).test(service.command))
+    if (found) throw new ExitError(exitCodes.usage, `${compose} has the service ${found.name}: ${why}`)
+  }
   const choice = chooseNodes(eligible, recognize)
   if ('nodes' in choice) return withWitnesses(choice.nodes, witnesses)
   const lines = choice.candidates.map(group => `  nodes: [${withWitnesses(group, witnesses).map(asYaml).join(', ')}]`)

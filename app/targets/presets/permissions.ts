@@ -9,6 +9,7 @@ const presetKeys = [
   'recognize',
   'dependentKeys',
   'recognizeMode',
+  'unsupported',
   'presetLimits',
   'storesData',
   'doors',

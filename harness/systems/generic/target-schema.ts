@@ -60,6 +60,10 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
     recognize: pattern
       .optional()
       .describe('A regular expression that marks the containers of the nodes, by program, variable name or image.'),
+    unsupported: z
+      .record(pattern, z.string())
+      .optional()
+      .describe("Regular expressions for a compose service's command, each with the reason to refuse such a project."),
     dependentKeys: dependentKeysSchema,
     recognizeMode: pattern
       .optional()

@@ -104,7 +104,7 @@ test('each node is probed at the port in its command', () => {
 })
 
 const advice = (port: string, more = '') =>
-  `not checked: service/haproxy (if clients use this proxy, add \`endpoints: { proxy: 'tcp://haproxy:${port}' }\`${more})`
+  `not checked: service/haproxy (if clients connect through it, add \`endpoints: { proxy: 'tcp://haproxy:${port}' }\`${more})`
 const needing = (...names: string[]) => ({
   haproxy: { ...haproxy(3000).haproxy, depends_on: Object.fromEntries(names.map(name => [name, {}])) },
 })
@@ -127,6 +127,22 @@ test.for<[string, object, string[], string?]>([
   const target = read('patroni', { ...pair, ...services }, keys)
   const { main = {} } = target.doors
   expect([...('url' in main ? [main.url] : []), ...untestedLines(untestedIn(target))]).toEqual(expected)
+})
+
+test('a server of any name that needs the nodes gets the line that makes it an endpoint', () => {
+  const front = { image: 'front', ports: ['6446:6446'], depends_on: { db1: {} } }
+  expect(
+    untestedLines(
+      untestedIn(read('patroni', { ...pair, haproxy: front, front }, "endpoints: { a: 'tcp://haproxy:1' }")),
+    ),
+  ).toEqual([advice('6446').replaceAll('haproxy', 'front')])
+})
+
+test('a sharded MongoDB is refused', () => {
+  const shard = set => ({ image: 'mongo', command: `mongod --shardsvr --replSet ${set}` })
+  expect(() => read('mongodb', { a1: shard('one'), a2: shard('two') })).toThrow(
+    'c.yml has the service a1: sharded clusters are not supported',
+  )
 })
 
 test('an arbitrator votes beside the members', () => {
