@@ -24,6 +24,6 @@ test('no list has a new word, and there is no new list', () => {
 })
 
 test('a new word is noticed in any script, also if another list has it', () => {
-  const longer = new RegExp(String.raw`${lists.existed.source}|\bvorhanden|已存在|already`)
-  expect(addedTo('existed', longer)).toEqual(['vorhanden', '已', '存', '在', 'already'])
+  const longer = new RegExp(String.raw`${lists.obstacle.source}|\bvorhanden|已存在|already`)
+  expect(addedTo('obstacle', longer)).toEqual(['vorhanden', '已', '存', '在', 'already'])
 })
