@@ -18,6 +18,9 @@ import { commandOf, processesOf } from './run-processes.ts'
 import { faultsInForce, strikeAt, trialAt, type Trial } from './trials.ts'
 import { troubles, type Run, type Trouble } from './troubles.ts'
 import { saySeconds } from '../harness/time/duration.ts'
+import { originalsOf } from '../app/targets/redaction.ts'
+import { identityOf } from '../harness/host/process-identity.ts'
+import { sharedContextPath } from '../harness/run-context.ts'
 
 const { values } = parseArgs({
   options: {
@@ -135,6 +138,9 @@ function start(scenario: string, { folder, log: name }: { folder: string; log: s
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],
   })
+  const harness = identityOf(child.pid ?? 0)
+  if (!harness) throw new Error('Haywire could not be started')
+  const originals = originalsOf({ contextPath: sharedContextPath({ runDir: folder }), harness })
   const outputs = [child.stdout, child.stderr]
   for (const output of outputs) output.on('data', (text: Buffer) => appendFileSync(path, text))
   if (scenario !== 'heal') handSignalsOn(child)
@@ -142,8 +148,8 @@ function start(scenario: string, { folder, log: name }: { folder: string; log: s
     pid: child.pid ?? 0,
     folder,
     log: path,
-    context: join(folder, 'context.json'),
-    journal: join(folder, 'journal.jsonl'),
+    context: join(originals, 'context.json'),
+    journal: join(originals, 'journal.jsonl'),
     isOver: () =>
       interrupted.aborted || (child.exitCode ?? child.signalCode) !== null || existsSync(join(folder, 'run.json')),
     closeOutput: () => outputs.forEach(output => output.destroy()),

@@ -36,7 +36,7 @@ export interface Watched extends Bench {
 export async function watched<T>(bench: Bench, measure: (run: Watched) => Promise<T>): Promise<T> {
   const runDir = mkdtempSync(join(tmpdir(), 'haywire-bench-'))
   const clock = startClock()
-  const { context, contextPath, history } = beginRun(clock, {
+  using begun = beginRun(clock, {
     runDir,
     target: bench.target,
     seed: 0,
@@ -45,6 +45,7 @@ export async function watched<T>(bench: Bench, measure: (run: Watched) => Promis
     until: [],
     defects: [],
   })
+  const { context, contextPath, history } = begun
   const journal = new Journal(context.journalPath)
   const facts = followFacts(context.historyPath, [])
   const probes = await startProbes({ contextPath, journal })

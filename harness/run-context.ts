@@ -1,6 +1,7 @@
-// The settings that all processes of a run (runner, probes, guardian) share, as a JSON file in the run's folder. It
-// contains no secrets.
+// The settings that all processes of a run (runner, probes, guardian) share, as a JSON file in the state folder. Of the
+// secrets, it has only those that are written in the target.
 import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { RunClock } from './time/clock.ts'
 import type { Target } from './target/target.ts'
 import type { ExpectedFailure } from './history/history.ts'
@@ -56,6 +57,11 @@ export function readRunContext(path: string): RunContext {
 
 export function writeRunContext(path: string, context: RunContext): void {
   writeFileSync(path, `${JSON.stringify(context, null, 2)}\n`)
+}
+
+/** The masked copy in the run's folder. The list of runs knows a run by this path. */
+export function sharedContextPath({ runDir }: Pick<RunContext, 'runDir'>): string {
+  return join(runDir, 'context.json')
 }
 
 /** Makes the names of this run's test data unique. */

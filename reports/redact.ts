@@ -26,11 +26,12 @@ type Redact = (text: string) => string
  * Replaces every secret, verbatim or encoded: percent-encoded, form-encoded, escaped for JSON or HTML, or in base64
  * (also inside a longer text, as in `Authorization: Basic`). Each line of a multi-line secret is replaced, too.
  */
-export function redactor(secrets: string[]): Redact {
+export function redactor(secrets: string[], patternOf: (secret: string) => string = RegExp.escape): Redact {
   const forms = formsOf(secrets)
   if (forms.length === 0) return text => text
-  const any = new RegExp([redacted, ...forms].map(form => RegExp.escape(form)).join('|'), 'g')
-  return text => text.replace(any, redacted)
+  const any = new RegExp([redacted, ...forms].map(form => patternOf(form)).join('|'), 'g')
+  // Every line keeps its number, because evidence names its judged lines by that.
+  return text => text.replace(any, found => redacted + found.replaceAll(/[^\n]/g, ''))
 }
 
 /** The longest first, so that a secret that contains another is replaced whole. */
@@ -91,20 +92,21 @@ function insideBase64(secret: string): string[] {
 }
 
 /**
- * Redacts the files of a run's folder in place, and returns the changed ones. Binary files keep their length. The runs
- * in `retakes` may still be running, and redact their own folders.
+ * Redacts the files of a run's folder in place, except for pictures. Binary files keep their length. The runs in
+ * `retakes` may still be running, and redact their own folders.
  */
-export function redactFolder(folder: string, secrets: string[]): string[] {
+export function redactFolder(folder: string, secrets: string[]): void {
   const forms = formsOf(secrets).map(form => Buffer.from(form))
-  if (forms.length === 0) return []
+  if (forms.length === 0) return
   const redact = redactor(secrets)
   const any = new RegExp(forms.map(form => RegExp.escape(form.toString('latin1'))).join('|'))
   renameEvidence(join(folder, 'evidence'), redact)
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
+  const longest = Math.max(...forms.map(({ length }) => length))
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())
     .map(entry => join(entry.parentPath, entry.name))
-    .filter(path => !path.startsWith(join(folder, 'retakes/')))
-    .filter(path => statSync(path).size > 0 && redactFile(path, forms, any, redact))
+    .filter(path => !path.startsWith(join(folder, 'retakes/')) && !/\.(?:png|jpe?g|webp)$/.test(path))
+  for (const path of paths) if (contains(path, any, longest)) redactFile(path, secrets, redact)
 }
 
 /** A file may be named after a node, and must keep the name by which the redacted history refers to it. */
@@ -116,14 +118,12 @@ function renameEvidence(folder: string, redact: Redact): void {
   }
 }
 
-function redactFile(path: string, forms: Buffer[], any: RegExp, redact: Redact): boolean {
-  if (!contains(path, any, Math.max(...forms.map(({ length }) => length)))) return false
+function redactFile(path: string, secrets: string[], redact: Redact): void {
   if (/\.jsonl?$/.test(path)) redactLines(path, redact)
   else {
     const content = readFileSync(path)
-    writeFileSync(path, content.includes(0) ? masked(content, forms) : redact(content.toString('utf8')))
+    writeFileSync(path, content.includes(0) ? redactBytes(content, secrets) : redact(content.toString('utf8')))
   }
-  return true
 }
 
 const searchedBytes = 2 ** 16
@@ -164,7 +164,7 @@ function redactLines(path: string, redact: Redact): void {
 
 /** A field by which a run is judged again, with a word of Haywire's; or any other string, and a key's colon. */
 const jsonStrings =
-  /"(?:type|phase|verdict|ending|kind|probe|check|effect|system)": ?"[a-z-]+"|("[^"\\\n]*(?:\\.[^"\\\n]*)*")(:)?/g
+  /"(?:type|phase|verdict|result|outcome|ending|kind|probe|check|effect|system)": ?"[a-z-]+"|("[^"\\\n]*(?:\\.[^"\\\n]*)*")(:)?/g
 
 /** Replaces only in the values that are strings, so that JSON keeps its structure whatever the secret is. */
 export function redactJson(json: string, redact: Redact): string {
@@ -185,8 +185,10 @@ function redactLine(line: string, redact: Redact): string {
   return line.replace(jsonStrings, '').includes('"') ? replaced : redactJson(line, redact)
 }
 
-function masked(content: Buffer, forms: Buffer[]): Buffer {
-  for (const form of forms) {
+/** Returns a copy of the same length. */
+export function redactBytes(bytes: Uint8Array, secrets: string[]): Buffer {
+  const content = Buffer.from(bytes)
+  for (const form of formsOf(secrets).map(text => Buffer.from(text))) {
     for (let at = content.indexOf(form); at >= 0; at = content.indexOf(form, at + form.length))
       content.fill('*', at, at + form.length)
   }

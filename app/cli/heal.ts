@@ -13,14 +13,14 @@ import { Journal, noted, openLeases } from '../../harness/leases/journal.ts'
 import { healingLimitMs } from '../../harness/leases/limits.ts'
 import { isAlive, type ProcessIdentity } from '../../harness/host/process-identity.ts'
 import { readRunContext } from '../../harness/run-context.ts'
-import { registeredRuns, registerRun, unregisterRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
+import { registeredRuns, registerRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { healingOf } from '../run/healing.ts'
 import { holdLab } from '../run/hold-lab.ts'
 import { readTargetFile, readTargetName } from '../targets/target-file.ts'
 import { labDir } from '../targets/twins.ts'
 import { readyForHealing } from '../targets/containers/heal-containers.ts'
-import { dropOriginals, healingFilesOf, redactRun } from '../targets/redaction.ts'
+import { forgetRun, healingFilesOf, redactRun } from '../targets/redaction.ts'
 import { hideSecretsOf } from '../targets/console-secrets.ts'
 import { removeAbandoned } from '../targets/abandoned.ts'
 import { extraTimeOf } from '../../harness/fault.ts'
@@ -96,7 +96,6 @@ export async function healRuns(target: string | undefined, say: (line: string) =
     reports.push({ healed: [`removed ${folder}, left by a killed browser`], left: [] })
     say(`removed ${folder}, left by a killed browser`)
   }
-  dropOriginals()
   if (reports.length === 0)
     say(`Nothing to heal: no run${name === undefined ? '' : ` on ${name}`} left anything behind.`)
   return { healed: reports.flatMap(({ healed }) => healed), left: reports.flatMap(({ left }) => left) }
@@ -140,10 +139,9 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
   }
   if (entry.wasMissing) registerRun({ ...entry, wasMissing: false })
   const report = await healFromFolder({ ...entry, contextPath }, say)
-  noted(() => redactRun(dirname(entry.contextPath)))
   for (const text of report.healed) say(`${run}: healed: ${text}`)
-  if (report.left.length === 0) unregisterRun(entry)
-  dropOriginals()
+  if (report.left.length === 0) forgetRun(entry)
+  else noted(() => redactRun(entry))
   if (report.left.length === 0 && report.healed.length === 0) say(`${run}: nothing left to heal`)
   return report
 }

@@ -15,7 +15,6 @@ import { runsDir } from '../project.ts'
 import { glossary } from '../run/glossary.ts'
 import { examples, strictHelp } from './help.ts'
 import { parseKnown, unusedKnown } from './report/known.ts'
-import { redactRun } from '../targets/redaction.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
 
@@ -135,7 +134,6 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
     )
   const nights = earlier === undefined ? [] : runsIn(earlier)
   const { baselines, unreadable } = baselinesFor(endingIn(folder), nights, glossary())
-  const redacted = redactAgain(folder)
   const written = await writeReports(folder, {
     glossary: glossary(),
     earlier: nights.map(({ run }) => run),
@@ -147,7 +145,6 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
   })
   const { html, junit, allureResults } = written
   const allure = await written.allure
-  for (const file of redacted) process.stderr.write(`a secret was removed from ${file}\n`)
   for (const why of unreadable) process.stderr.write(`not compared with ${oneLine(why)}\n`)
   for (const { id, verdict } of earlier === undefined ? [] : written.run.scenarios)
     if (verdict === 'fail' && !baselines.has(id))
@@ -165,15 +162,4 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
     process.stdout.write(
       `report  ${html}\njunit   ${junit}\n${allure.generated ? `allure  ${allure.message}` : plain(allure.message)}\n`,
     )
-}
-
-/** The run redacted its secrets when it ended. Those that can still be resolved are searched for again. */
-function redactAgain(folder: string): string[] {
-  try {
-    return redactRun(folder)
-  } catch (error) {
-    // Earlier releases could leave a context that is not JSON.
-    if (error instanceof SyntaxError) return []
-    throw asUsage(folder, error)
-  }
 }

@@ -1,16 +1,22 @@
 // Writes the files that every process of a run starts from: the context, and the history with its first event.
-import { realpathSync } from 'node:fs'
+import { mkdirSync, realpathSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { HistoryWriter, type RunPlan } from '../../harness/history/history.ts'
-import { writeRunContext, type RunContext } from '../../harness/run-context.ts'
+import { sharedContextPath, writeRunContext, type RunContext } from '../../harness/run-context.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { RunClock } from '../../harness/time/clock.ts'
 import type { StartedRun } from '../../reports/test-plan/earlier-runs.ts'
 import { heldEpoch } from '../fleet/held.ts'
 import { lackedBy } from '../catalogue/capabilities.ts'
 import type { Suite } from '../../reports/verdict/resumed.ts'
+import { identityOf } from '../../harness/host/process-identity.ts'
+import { redactJson } from '../../reports/redact.ts'
+import { dropOriginals, originalsOf, type RunIdentity } from '../targets/redaction.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
-export interface BegunRun {
+/** Disposing of it deletes the unmasked files, unless healing still needs them. */
+export interface BegunRun extends Disposable {
+  identity: RunIdentity
   context: RunContext
   contextPath: string
   history: HistoryWriter
@@ -48,20 +54,28 @@ export function beginRun(
 ): BegunRun {
   const { runDir, target, seed } = run
   const epoch = heldEpoch(target.name)
+  const harness = identityOf(process.pid)
+  if (!harness) throw new Error('cannot find this process in /proc; Haywire needs Linux')
+  const identity = { contextPath: sharedContextPath(run), harness }
+  const originals = originalsOf(identity)
   const context: RunContext = {
     run: runDir.split('/').at(-1) ?? runDir,
     historyPath: join(runDir, 'history.jsonl'),
     evidenceDir: join(runDir, 'evidence'),
-    journalPath: join(runDir, 'journal.jsonl'),
+    journalPath: join(originals, 'journal.jsonl'),
     startNs: String(clock.startNs),
     startUtc: clock.startUtc,
     ...(epoch === undefined ? {} : { epoch }),
     ...(plan?.expectedFailures && !plan.strict && { excused: plan.expectedFailures }),
     ...run,
   }
-  const contextPath = join(runDir, 'context.json')
+  const masks = masksOf(target)
+  const shared = { ...context, journalPath: join(runDir, 'journal.jsonl') }
+  writeFileSync(identity.contextPath, `${redactJson(JSON.stringify(shared, null, 2), masks.text)}\n`)
+  const contextPath = join(originals, 'context.json')
+  mkdirSync(originals, { recursive: true, mode: 0o700 })
   writeRunContext(contextPath, context)
-  const history = new HistoryWriter(context.historyPath, clock)
+  const history = new HistoryWriter(context.historyPath, clock, masks)
   const { name, system, twin, client, power, dataDirectories } = target
   const ownReadings = [
     ...Object.keys(target.readings ?? {}),
@@ -104,5 +118,5 @@ export function beginRun(
     ...(cluster && { cluster, targetDigests }),
     ...(resumes.length > 0 && { resumes }),
   })
-  return { context, contextPath, history }
+  return { identity, context, contextPath, history, [Symbol.dispose]: () => dropOriginals(identity) }
 }

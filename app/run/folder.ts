@@ -1,5 +1,15 @@
 // Creates and finds run folders, and never overwrites one.
-import { existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { HistoryError } from '../../harness/history/history.ts'
 import { hasResult, readConcluded } from '../../reports/index.ts'
@@ -9,12 +19,14 @@ import { runsDir } from '../project.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 
-/** Creates `out`, or `runs/<UTC>-<name>/` by default. Throws ExitError 2 if `out` is not empty. */
+/** Creates `out`, or `runs/<UTC>-<name>/` by default, for its owner only. Throws ExitError 2 if `out` is not empty. */
 export function makeRunFolder({ name, out, at = new Date() }: { name: string; out?: string; at?: Date }): string {
   const dir = out === undefined ? unused(join(runsDir(), `${stamp(at)}-${name}`)) : resolve(out)
   if (out !== undefined) requireEmpty(out)
   try {
-    mkdirSync(join(dir, 'evidence'), { recursive: true })
+    mkdirSync(dir, { recursive: true })
+    chmodSync(dir, 0o700)
+    mkdirSync(join(dir, 'evidence'))
   } catch (cause) {
     throw new ExitError(exitCodes.usage, `cannot create the run folder ${dir}: ${(cause as Error).message}`, {
       cause,

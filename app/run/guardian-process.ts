@@ -7,19 +7,18 @@ import { isAlive } from '../../harness/host/process-identity.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { guard } from '../../harness/leases/guardian.ts'
 import { noted } from '../../harness/leases/journal.ts'
-import { readRunContext } from '../../harness/run-context.ts'
+import { readRunContext, sharedContextPath } from '../../harness/run-context.ts'
 import { plain } from '../../reports/redact.ts'
-import { hideSecretsOf, redactWrites } from '../targets/console-secrets.ts'
+import { redactOutput } from '../targets/console-secrets.ts'
 import { healingOf } from './healing.ts'
-import { redactRun } from '../targets/redaction.ts'
+import { dropOriginals, redactRun } from '../targets/redaction.ts'
 import { stopSignals } from '../../harness/host/stop-signals.ts'
 
 const [contextPath = '', pid = '', startTime = ''] = process.argv.slice(2)
 const context = readRunContext(contextPath)
 const harness = { pid: Number(pid), startTime }
-// `haywire container` shows this log before the folder is redacted.
-hideSecretsOf(context.target)
-redactWrites(process.stderr)
+const run = { contextPath: sharedContextPath(context), harness }
+redactOutput(context.target)
 const access = accessTo(context.target)
 const say = (text: string): void => noted(() => process.stderr.write(`${new Date().toISOString()} ${text}\n`))
 
@@ -38,10 +37,12 @@ const report = await guard({
   say,
 })
 await access.close()
-// A killed harness has not redacted its folder.
-if (!isAlive(harness)) noted(() => redactRun(context.runDir))
+if (!isAlive(harness)) {
+  noted(() => redactRun(run))
+  dropOriginals(run)
+}
 if (process.env.HAYWIRE_WEBHOOK && !isAlive(harness))
-  spawn(process.execPath, [join(import.meta.dirname, `webhook-process${codeEnding}`), contextPath], {
+  spawn(process.execPath, [join(import.meta.dirname, `webhook-process${codeEnding}`), run.contextPath], {
     // The kernel limits the size of one variable to 128 kB.
     env: { ...process.env, HAYWIRE_LEFT: plain(report.left.join('\n')).slice(0, 20_000) },
     detached: true,

@@ -1,4 +1,4 @@
-// Sets up healing from nothing but a run's folder, for the guardian and for `haywire heal`.
+// Sets up healing from nothing but a run's files, for the guardian and for `haywire heal`.
 import { join } from 'node:path'
 import type { Access } from '../../harness/access.ts'
 import { faultKinds, systemOf, writerFor } from '../../harness/systems/index.ts'
@@ -10,6 +10,7 @@ import { Journal, type Healer } from '../../harness/leases/journal.ts'
 import { SharedLab } from '../fleet/shared-lab.ts'
 import { configurationLeft } from '../scenario/configuration.ts'
 import { clockOf, type RunContext } from '../../harness/run-context.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 /** The guardian's entry point. */
 export const guardianProgram = join(import.meta.dirname, `guardian-process${codeEnding}`)
@@ -20,7 +21,7 @@ export function healingOf(context: RunContext, access: Access, by: Healer): RunH
   return {
     journal,
     ...(lab && { ownership: lab }),
-    history: new HistoryWriter(context.historyPath, clockOf(context)),
+    history: new HistoryWriter(context.historyPath, clockOf(context), masksOf(context.target)),
     kinds: faultKinds,
     access,
     by,

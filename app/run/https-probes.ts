@@ -7,6 +7,7 @@ import { requestSamplersOf, runSampler } from '../../harness/probes/endpoint-sam
 import { SampleWriter } from '../../harness/probes/samples.ts'
 import { UsualAnswers } from '../../harness/probes/usual-answers.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 const { contextPath, endpoints } = workerData as { contextPath: string; endpoints: Endpoint[] }
 const context = readRunContext(contextPath)
@@ -14,7 +15,7 @@ resolveNames(context.target.hostNames ?? {})
 const clock = clockOf(context)
 const stop = new AbortController()
 const { signal } = stop
-const samples = new SampleWriter(context.historyPath)
+const samples = new SampleWriter(context.historyPath, masksOf(context.target))
 
 parentPort?.once('message', () => stop.abort(new Error('the probes are being stopped')))
 const emit = new UsualAnswers(context.historyPath, signal).judging(samples.emit)

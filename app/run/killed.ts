@@ -17,6 +17,8 @@ import { redactRun } from '../targets/redaction.ts'
 import { endRun } from './end.ts'
 import { asUsage, writeResult } from './folder.ts'
 import { glossary } from './glossary.ts'
+import { registeredRuns } from '../../harness/host/run-registry.ts'
+import { sharedContextPath } from '../../harness/run-context.ts'
 
 /** Gives a part of a suite the verdicts, the end, the run.json and the report that it never wrote. */
 export async function endKilledPart({ folder, run: head }: StartedRun): Promise<void> {
@@ -31,7 +33,7 @@ export async function endKilledPart({ folder, run: head }: StartedRun): Promise<
   const endedAt = new Date(Date.parse(head.clock.utc) + history.lastT).toISOString()
   // A folder counts as damaged until it has a run.json.
   writeResult(folder, 'run.json', { ...openRun(folder, glossary()).run, versions, shard, endedAt })
-  redactRun(folder)
+  for (const run of registeredRuns()) if (run.contextPath === sharedContextPath({ runDir: folder })) redactRun(run)
   const { run } = await writeReports(folder, { glossary: glossary(), allureReport: false, alone: true })
   writeResult(folder, 'run.json', run)
 }

@@ -19,6 +19,8 @@ import { resolveNames } from '../../harness/host/host-names.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 import { watchClientStalls } from './client-stalls.ts'
 import { ignoreStopSignals } from '../../harness/host/stop-signals.ts'
+import { masksOf } from '../targets/run-masks.ts'
+import { redactOutput } from '../targets/console-secrets.ts'
 
 /** A GUI's logout may take several seconds. After this time the process exits anyway. */
 const endLimitMs = 12_000
@@ -27,10 +29,11 @@ const shortIntervalMs = 10
 
 const contextPath = process.argv[2] ?? ''
 const context = readRunContext(contextPath)
+redactOutput(context.target)
 resolveNames(context.target.hostNames ?? {})
 await followAddresses(context.target)
 const stop = new AbortController()
-const samples = new SampleWriter(context.historyPath)
+const samples = new SampleWriter(context.historyPath, masksOf(context.target))
 
 // Start before raising the priority: threads and browsers inherit it, and must not starve a twin.
 const threads = [runThread('slow-probes', contextPath)]

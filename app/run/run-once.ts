@@ -130,7 +130,7 @@ export async function runOnce(options: RunOptions): Promise<{
     ...(options.strict && { strict: true as const }),
     ...(options.expectedFailures && { expectedFailures: options.expectedFailures }),
   }
-  const { context, contextPath, history } = begun(() =>
+  using run = begun(() =>
     beginRun(
       clock,
       {
@@ -150,6 +150,7 @@ export async function runOnce(options: RunOptions): Promise<{
       options.lineage,
     ),
   )
+  const { identity, context, contextPath, history } = run
   const planned = testPlanOf(scenarios)
   if (planned) history.append(planned.event)
   history.append({ type: 'sample', probe: scheduleProbe, value: progress.scenarios })
@@ -207,7 +208,7 @@ export async function runOnce(options: RunOptions): Promise<{
   const unhealed = stillOpen(journal)
   if (unhealed.length > 0) notHealed(unhealed.join('\n'))
   if (abandoned.aborted && unhealed.length > 0) {
-    noted(() => redactRun(runDir))
+    noted(() => redactRun(identity))
     const changes = remainingChangesIn(outlineOf(readHistory(context.historyPath))).filter(
       ({ why }) => why !== 'not-undone',
     )
@@ -244,11 +245,11 @@ export async function runOnce(options: RunOptions): Promise<{
     await shown?.end()
     // After a long suite this takes minutes, and it blocks the timers that would print a reminder.
     if (results.length > 1) screen.say(`writing the reports of ${results.length} scenarios`)
-    const redacted = redactRun(runDir)
+    redactRun(identity)
     const { allure } = await writeReports(runDir, { glossary: glossary(), allureReport, alone: true })
     return {
       result,
-      messages: [...(lost ? [lost] : []), ...redacted.map(file => `a secret was removed from ${file}`)],
+      messages: lost ? [lost] : [],
       allure: allure.then(({ generated, message }) => (generated ? [] : [message])),
     }
   } catch (cause) {

@@ -1,12 +1,13 @@
 // The child process that runs the scenarios as Vitest tests and sends their results to the `haywire` command.
 import { startVitest, type TestCase } from 'vitest/node'
 import { codeEnding } from '../../harness/host/code-ending.ts'
-import { beginChannel, interruptChannel, paceChannel } from '../../harness/run-context.ts'
+import { beginChannel, interruptChannel, paceChannel, readRunContext } from '../../harness/run-context.ts'
 import type { FromPresenter, ToPresenter } from '../scenario/pauses.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 import { tell } from './thread.ts'
 import { ignoreStopSignals } from '../../harness/host/stop-signals.ts'
 import { stateDir } from '../../harness/host/state.ts'
+import { redactOutput } from '../targets/console-secrets.ts'
 
 /** Messages from the command: start; heal and stop; continue after a pause. */
 export type ToRunner = 'begin' | 'interrupt' | { goOn: FromPresenter }
@@ -48,6 +49,7 @@ function tellEnding(test: TestCase): void {
 }
 
 async function runScenarios(contextPath: string): Promise<void> {
+  redactOutput(readRunContext(contextPath).target)
   // Vitest saves a token there as it starts, and the home folder may be read-only.
   const { XDG_DATA_HOME: usual } = process.env
   process.env.XDG_DATA_HOME = stateDir()

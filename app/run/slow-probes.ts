@@ -9,13 +9,14 @@ import { UsualAnswers } from '../../harness/probes/usual-answers.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 const context = readRunContext(String(workerData))
 const { target } = context
 await followAddresses(target)
 const system = systemOf(target)
 const stop = new AbortController()
-const samples = new SampleWriter(context.historyPath)
+const samples = new SampleWriter(context.historyPath, masksOf(context.target))
 const sampling: Sampling = { clock: clockOf(context), emit: samples.emit, signal: stop.signal }
 const browser = new KeptBrowser()
 browser.takesPictures = false

@@ -2,7 +2,7 @@
 // undo it. Nothing is restored automatically, because someone else may have made the change.
 import { messageOf } from '../../harness/text/error-text.ts'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import type { Access } from '../../harness/access.ts'
 import type { HealReport } from '../../harness/leases/heal.ts'
 import { noted, type Healer, type Journal } from '../../harness/leases/journal.ts'
@@ -10,9 +10,11 @@ import type { ConfigurationChange, Configuration } from '../../harness/systems/c
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 /** A cluster that has just settled may still write to its configuration. */
 const asBeforeWithin = '10s'
+const savedAs = 'configuration.txt'
 
 interface Parts {
   target: Target
@@ -30,8 +32,10 @@ export async function noteConfiguration(
   if (target.twin || journal.read().configuration) return
   const lines = await systemOf(target).configuration.read(access, signal)
   if (!lines) return
-  const path = join(runDir, 'configuration.txt')
-  writeFileSync(path, lines.map(line => `${line}\n`).join(''))
+  const text = lines.map(line => `${line}\n`).join('')
+  writeFileSync(join(runDir, savedAs), masksOf(target).text(text))
+  const path = join(dirname(journal.path), savedAs)
+  writeFileSync(path, text)
   journal.append({ type: 'configuration', phase: 'noted', by, path }, { durable: true })
 }
 
@@ -55,7 +59,7 @@ export async function compareConfiguration(
       ...(text === undefined ? {} : { text }),
     }),
   )
-  return { healed: [], left: text === undefined ? [] : [configurationText({ path, text })] }
+  return { healed: [], left: text === undefined ? [] : [configurationText({ text })] }
 }
 
 /** After a destructive scenario or an irreversible upgrade, the configuration is expected to differ. */
@@ -71,8 +75,8 @@ export async function configurationLeft(parts: Parts, signal?: AbortSignal): Pro
   return unheard ? compareConfiguration(parts, signal) : { healed: [], left: [] }
 }
 
-export function configurationText({ path, text = '' }: { path: string; text?: string }): string {
-  return `the configuration of the cluster may have changed: ${text}\n  saved copy: ${path}`
+export function configurationText({ text = '' }: { text?: string }): string {
+  return `the configuration of the cluster may have changed: ${text}\n  saved copy: ${savedAs} in the run's folder`
 }
 
 /** Undefined if nothing changed. */

@@ -13,6 +13,7 @@ import { SharedLab } from '../fleet/shared-lab.ts'
 import type { ReadingFound } from './readings.ts'
 import type { ScenarioResult } from './result.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 export interface Session {
   context: RunContext
@@ -53,7 +54,7 @@ export interface Session {
 
 export async function openSession(context: RunContext): Promise<Session> {
   await followAddresses(context.target)
-  const history = new HistoryWriter(context.historyPath, clockOf(context))
+  const history = new HistoryWriter(context.historyPath, clockOf(context), masksOf(context.target))
   const interrupt = new AbortController()
   const channel = new BroadcastChannel(interruptChannel)
   channel.onmessage = () => interrupt.abort(new Interrupted())

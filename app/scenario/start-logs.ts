@@ -18,13 +18,14 @@ import type { Session } from './session.ts'
 const most = { lines: 2000, bytes: 1_000_000, ageMs: 3_600_000 }
 const limitMs = 15_000
 
-/** Never rejects: the scenario's result matters more. The target's own secrets are redacted with the whole folder. */
+/** Never rejects: the scenario's result matters more. */
 export async function keepStartLogs({
   context: { target, runDir },
   system,
   access,
+  history,
   interrupted,
-}: Pick<Session, 'context' | 'system' | 'access' | 'interrupted'>): Promise<void> {
+}: Pick<Session, 'context' | 'system' | 'access' | 'history' | 'interrupted'>): Promise<void> {
   using limit = limited(limitMs, interrupted)
   const folder = join(runDir, startLogsFolder)
   await Promise.allSettled(
@@ -35,7 +36,7 @@ export async function keepStartLogs({
       const container = attached && dockerAt(attached.socket).getContainer(attached.id)
       const masked = container ? withoutPasswordsOf((await container.inspect()).Config, text) : withoutSecrets(text)
       mkdirSync(folder, { recursive: true })
-      writeFileSync(join(folder, `${encodeURIComponent(node.name)}.log`), masked)
+      writeFileSync(join(folder, `${encodeURIComponent(node.name)}.log`), history.masks.text(masked))
     }),
   )
 }

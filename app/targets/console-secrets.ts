@@ -1,33 +1,45 @@
 // Keeps the secrets of every target that a command has read out of all that it prints.
+import { isUtf8 } from 'node:buffer'
 import { homedir } from 'node:os'
-import { isDistinctive, passwordsIn } from '../../harness/text/secrets-in-text.ts'
-import { allSecretsOf, textsIn } from '../../harness/access/secrets.ts'
+import { isDistinctive } from '../../harness/text/secrets-in-text.ts'
+import { allSecretsOf, passwordsWrittenIn, textsIn } from '../../harness/access/secrets.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { redactJson, redactor } from '../../reports/redact.ts'
-
-/** Anything shorter is a part of ordinary words and numbers. */
-const shortestSecret = 6
 
 const hidden = new Set<string>()
 let redact = redactor([])
 
 /** A password that is also a name stays, because people and scripts need the printed paths and undo commands. */
 export function hideSecretsOf(target: Target): void {
-  const texts = textsIn(target)
-  const written = texts.flatMap(passwordsIn)
-  const needed = [...texts.map(redactor(written)), 'haywire password', homedir(), process.cwd(), ...process.argv]
-  // In a command, only a plain word may be a name.
-  const isName = (secret: string): boolean =>
-    needed.some(text => text.includes(secret) && !(isDistinctive(secret) && /\s/.test(text)))
-  for (const secret of allSecretsOf(target)) if (secret.length >= shortestSecret && !isName(secret)) hidden.add(secret)
-  redact = redactor([...hidden])
+  const isName = namesIn(target)
+  for (const secret of allSecretsOf(target)) if (!isName(secret)) hidden.add(secret)
+  redact = redactor([...hidden], secretPattern)
+}
+
+/** Tells whether a password is also a name in the target, or a part of a path. */
+export function namesIn(target: Target): (secret: string) => boolean {
+  const texts = textsIn(target).map(redactor(passwordsWrittenIn(target)))
+  const needed = [...texts, 'haywire password', homedir(), process.cwd(), ...process.argv]
+  return secret => {
+    const occurs = new RegExp(secretPattern(secret))
+    // In a command, only a plain word may be a name.
+    return needed.some(text => occurs.test(text) && !(isDistinctive(secret) && /\s/.test(text)))
+  }
+}
+
+/** For a process of a run, whose output goes to a log in the run's folder. */
+export function redactOutput(target: Target): void {
+  hideSecretsOf(target)
+  redactWrites(process.stdout)
+  redactWrites(process.stderr)
 }
 
 /** From now on, the stream redacts each text that is written to it. */
 export function redactWrites(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream) as (...given: unknown[]) => boolean
-  stream.write = (text: unknown, ...rest: unknown[]): boolean =>
-    write(typeof text === 'string' ? withoutHidden(text) : text, ...rest)
+  // The output of a thread arrives as bytes.
+  stream.write = (chunk: string | Uint8Array, ...rest: unknown[]): boolean =>
+    write(typeof chunk === 'string' || isUtf8(chunk) ? withoutHidden(Buffer.from(chunk).toString()) : chunk, ...rest)
 }
 
 /** For a text that leaves by another way, such as an error that a test runner prints. */
@@ -39,4 +51,15 @@ export function withoutHidden(text: string): string {
 /** For JSON data whose texts are shortened before they are printed. The stream would not recognize half a secret. */
 export function withoutHiddenIn<Data>(data: Data): Data {
   return JSON.parse(redactJson(JSON.stringify(data), redact)) as Data
+}
+
+/** Anything shorter is also a part of ordinary words and numbers. */
+const shortestInWords = 6
+
+/** A short secret counts only as a word of its own, which may follow an option or an escape: `-pabc`, `\nabc`. */
+function secretPattern(secret: string): string {
+  const text = RegExp.escape(secret)
+  return secret.length < shortestInWords
+    ? String.raw`(?:(?<![a-zA-Z\d])|(?<=\\[nrt]|%[\dA-F]{2}|\s-[a-zA-Z]|\[[\d;]{0,20}m))${text}(?![a-zA-Z\d])`
+    : text
 }

@@ -1,87 +1,67 @@
-// Makes a run's folder safe to share, and keeps what healing reads unredacted in the state folder until it is healed.
+// Keeps what a run's processes need unmasked in the state folder, until the run is over and healed.
 //
 // A password may equal a user's or a service's name, or be part of an undo command.
-import { createHash } from 'node:crypto'
-import { existsSync, globSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { hash } from 'node:crypto'
+import { existsSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { passwordsIn } from '../../harness/text/secrets-in-text.ts'
 import { allSecretsOf, textsIn } from '../../harness/access/secrets.ts'
 import { registeredRuns, unregisterRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { stateDir } from '../../harness/host/state.ts'
 import { Journal, noted, stepChange } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
-import { redactFolder } from '../../reports/redact.ts'
+import { redactFolder, redactJson, redactor } from '../../reports/redact.ts'
 import { readIfThere } from '../../harness/host/read-file.ts'
 import type { StepChange } from '../../harness/systems/shared/source-steps/step-change.ts'
 
-/** Call it when nothing writes to the folder any more. Returns the files that had a secret. */
-export function redactRun(runDir: string): string[] {
-  const contextPath = resolve(runDir, 'context.json')
-  if (!existsSync(contextPath)) return []
-  const run = registeredRuns().find(run => isSameFile(run.contextPath, contextPath))
-  const files = run ? healingFilesOf(run) : { contextPath, journalPath: join(runDir, 'journal.jsonl') }
-  const { leases, secrets: learnt = [] } = new Journal(files.journalPath).read()
+/** `contextPath` is that of the masked copy in the run's folder. */
+export type RunIdentity = Pick<RegisteredRun, 'contextPath' | 'harness'>
+
+/** The folder with the run's unmasked context, journal and configuration. */
+export function originalsOf({ contextPath, harness }: RunIdentity): string {
+  return join(stateDir(), 'unhealed', hash('sha256', `${contextPath} ${harness.pid} ${harness.startTime}`).slice(0, 16))
+}
+
+/** The files to heal from. A run of release 1 may have them only in its own folder. */
+export function healingFilesOf(run: RunIdentity): Pick<RegisteredRun, 'contextPath' | 'journalPath'> {
+  const originals = originalsOf(run)
+  const folder = existsSync(originals) ? originals : dirname(run.contextPath)
+  return { contextPath: join(folder, 'context.json'), journalPath: join(folder, 'journal.jsonl') }
+}
+
+/**
+ * Adds a masked copy of the journal to the run's folder, and masks what could not be masked when it was written: a token
+ * that only a later step showed to be one, a password that is also a name, and the output of a process that crashed.
+ * Call it when nothing writes to the folder any more.
+ */
+export function redactRun(run: RunIdentity): void {
+  const { contextPath, journalPath } = healingFilesOf(run)
+  if (contextPath === run.contextPath && needsHealing(run)) return
+  const { leases, secrets: learnt = [] } = new Journal(journalPath).read()
   const secrets = [
-    ...allSecretsOf(readRunContext(files.contextPath).target),
+    ...allSecretsOf(readRunContext(contextPath).target),
     ...learnt,
     // A scenario's own faults have commands that are not in the target.
     ...textsIn(leases).flatMap(passwordsIn),
     ...leases.flatMap(({ fault }) => (fault.kind === stepChange ? (fault.parameters as StepChange).secrets : [])),
   ]
-  if (run && files.journalPath !== run.journalPath) writeFileSync(run.journalPath, readFileSync(files.journalPath))
-  else if (run && secrets.length > 0) keepOriginals(run)
-  return redactFolder(runDir, secrets)
+  const runDir = dirname(run.contextPath)
+  writeFileSync(join(runDir, 'journal.jsonl'), redactJson(readIfThere(journalPath) ?? '', redactor(secrets)))
+  redactFolder(runDir, secrets)
 }
 
-/** The files to heal from: the originals if the folder has been redacted, otherwise its own. */
-export function healingFilesOf(run: RegisteredRun): Pick<RegisteredRun, 'contextPath' | 'journalPath'> {
-  const folder = originalsOf(run)
-  return existsSync(folder)
-    ? { contextPath: join(folder, 'context.json'), journalPath: join(folder, 'journal.jsonl') }
-    : run
+/** Deletes the originals, unless the run still needs healing. */
+export function dropOriginals(run: RunIdentity): void {
+  if (!needsHealing(run)) noted(() => rmSync(originalsOf(run), { recursive: true, force: true }))
 }
 
-/** For a run whose faults are gone with its lab: brings its folder up to date, and keeps nothing unredacted. */
+/** For a run whose faults are gone: brings its folder up to date, and keeps nothing unmasked. */
 export function forgetRun(run: RegisteredRun): void {
-  noted(() => redactRun(dirname(run.contextPath)))
   unregisterRun(run)
-  dropOriginals()
+  noted(() => redactRun(run))
+  dropOriginals(run)
 }
 
-/** Deletes the originals of the runs that need no more healing. */
-export function dropOriginals(): void {
-  const folders = globSync('unhealed/*', { cwd: stateDir() }).map(name => join(stateDir(), name))
-  const needed = registeredRuns().map(originalsOf)
-  for (const folder of folders)
-    if (!needed.some(path => folder.startsWith(path))) rmSync(folder, { recursive: true, force: true })
-}
-
-function keepOriginals(run: RegisteredRun): void {
-  const folder = originalsOf(run)
-  // Renamed at the end, so that a full disk leaves no partial journal to heal from.
-  const draft = `${folder}.new`
-  mkdirSync(draft, { recursive: true, mode: 0o700 })
-  const keep = (name: string, text: string): void => writeFileSync(join(draft, name), text, { mode: 0o600 })
-  keep(
-    'context.json',
-    JSON.stringify({ ...readRunContext(run.contextPath), journalPath: join(folder, 'journal.jsonl') }),
-  )
-  keep('journal.jsonl', readIfThere(run.journalPath) ?? '')
-  const journal = new Journal(join(draft, 'journal.jsonl'))
-  const { configuration } = journal.read()
-  if (configuration && existsSync(configuration.path)) {
-    keep('configuration.txt', readFileSync(configuration.path, 'utf8'))
-    journal.append({ ...configuration, type: 'configuration', path: join(folder, 'configuration.txt') })
-  }
-  renameSync(draft, folder)
-}
-
-function originalsOf({ contextPath, harness }: RegisteredRun): string {
-  const name = createHash('sha256').update(`${contextPath} ${harness.pid} ${harness.startTime}`).digest('hex')
-  return join(stateDir(), 'unhealed', name.slice(0, 16))
-}
-
-/** `runs/latest` is a link. */
-function isSameFile(one: string, other: string): boolean {
-  return existsSync(one) && realpathSync(one) === realpathSync(other)
+function needsHealing({ contextPath }: RunIdentity): boolean {
+  return registeredRuns().some(run => run.contextPath === contextPath)
 }

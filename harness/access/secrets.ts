@@ -54,11 +54,33 @@ function undeclaredSecretsIn(settings: unknown): string[] {
     secretVariable.test(name) && isDistinctive(value) ? value : [],
   )
   return [
-    ...textsIn(settings).flatMap(passwordsIn),
+    ...passwordsWrittenIn(settings),
     ...typedSecretsIn(settings),
     ...inherited,
     ...(/https?:[^\s"'”’]+/i.exec(process.env.HAYWIRE_WEBHOOK ?? '') ?? []),
   ]
+}
+
+/** The passwords that are written in commands, or in a variable that a command uses as a password. */
+export function passwordsWrittenIn(settings: unknown): string[] {
+  const texts = textsIn(settings)
+  const inVariables = variablesIn(settings).flatMap(([name, value]) => {
+    const use = new RegExp(String.raw`\$(?:${RegExp.escape(name)}\b|\{${RegExp.escape(name)}\})`, 'g')
+    return texts
+      .filter(text => text.search(use) >= 0)
+      .flatMap(command => passwordsIn(command.replaceAll(use, () => value)))
+      .flatMap(found => (value.includes(found) ? found : found.replace(/["']$/, '').endsWith(value) ? value : []))
+  })
+  return [...texts.flatMap(passwordsIn), ...inVariables]
+}
+
+/** The entries of every `env` that have a value, and not a reference. */
+function variablesIn(part: unknown): [name: string, value: string][] {
+  if (typeof part !== 'object' || part === null) return []
+  const own = Object.entries((part as { env?: object }).env ?? {}).filter(
+    (entry): entry is [string, string] => typeof entry[1] === 'string' && !/^(?:$|env:|file:|secret:)/.test(entry[1]),
+  )
+  return [...own, ...Object.values(part).flatMap(variablesIn)]
 }
 
 /** What is typed in plain text into a field, or at a question, whose label is that of a secret. */

@@ -3,6 +3,7 @@ import { appendFileSync, statSync } from 'node:fs'
 import { now, type RunClock } from '../time/clock.ts'
 import { messageBehind, type Message } from '../message.ts'
 import { lastLineOf, linesOf } from './lines.ts'
+import { noMasks, type Masks } from './masks.ts'
 import { registerLineReader } from './register-lines.ts'
 import type { HistoryEvent } from './schema/line.ts'
 
@@ -31,10 +32,12 @@ export type History = readonly HistoryEvent[]
 export class HistoryWriter {
   readonly #path: string
   readonly clock: RunClock
+  readonly masks: Masks
 
-  constructor(path: string, clock: RunClock) {
+  constructor(path: string, clock: RunClock, masks: Masks = noMasks) {
     this.#path = path
     this.clock = clock
+    this.masks = masks
   }
 
   get path(): string {
@@ -45,7 +48,7 @@ export class HistoryWriter {
   append(...events: NewEvent[]): number[] {
     const t = now(this.clock)
     const timed = events.map(event => ({ ...event, t: event.t ?? t, ...messagesOf(event) }))
-    if (timed.length > 0) appendFileSync(this.#path, timed.map(historyLine).join(''))
+    if (timed.length > 0) appendFileSync(this.#path, timed.map(event => this.masks.line(historyLine(event))).join(''))
     return timed.map(event => event.t)
   }
 }

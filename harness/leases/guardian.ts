@@ -11,7 +11,7 @@ import { guardianGraceMs } from './lease.ts'
 import { faultLimitMs, lateFencingMs } from './limits.ts'
 import { startHelper } from '../host/helper-process.ts'
 import { identityOf, isAlive, type ProcessIdentity } from '../host/process-identity.ts'
-import { readRunContext } from '../run-context.ts'
+import { readRunContext, sharedContextPath } from '../run-context.ts'
 import { registerRun, unregisterRun, type RegisteredRun } from '../host/run-registry.ts'
 import { extraTimeOf } from '../fault.ts'
 
@@ -38,7 +38,13 @@ export async function startGuardian(contextPath: string, program: string): Promi
   const { run, runDir, journalPath, target } = readRunContext(contextPath)
   const harness = identityOf(process.pid)
   if (!harness) throw new Error('cannot find this process in /proc; Haywire needs Linux')
-  const entry: RegisteredRun = { run, target: target.name, contextPath, journalPath, harness }
+  const entry: RegisteredRun = {
+    run,
+    target: target.name,
+    contextPath: sharedContextPath({ runDir }),
+    journalPath,
+    harness,
+  }
   const log = join(runDir, 'guardian.log')
   const helper = await startHelper(program, [contextPath, String(harness.pid), harness.startTime], {
     called: 'the guardian',
@@ -90,7 +96,7 @@ export interface GuardianOptions {
 /** The guardian's main loop. Resolves when the run has ended or died, and everything that can be healed is healed. */
 export async function guard({ contextPath, harness, pipe, healing, say }: GuardianOptions): Promise<HealReport> {
   const { journal } = healing
-  const { run } = readRunContext(contextPath)
+  const { run, runDir } = readRunContext(contextPath)
   const changed = new AbortController()
   let text = ''
   pipe.setEncoding('utf8').on('data', (more: string) => {
@@ -143,7 +149,7 @@ export async function guard({ contextPath, harness, pipe, healing, say }: Guardi
       report.healed.push(...late.healed)
       report.left.push(...late.left)
     }
-    if (report.left.length === 0) unregisterRun({ run, contextPath })
+    if (report.left.length === 0) unregisterRun({ run, contextPath: sharedContextPath({ runDir }) })
     return report
   }
 

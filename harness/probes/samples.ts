@@ -1,6 +1,7 @@
 // Writes samples to the history in batches, without ever blocking a probe.
 import { appendFile } from 'node:fs/promises'
 import { historyLine, type SampleEvent } from '../history/history.ts'
+import { noMasks, type Masks } from '../history/masks.ts'
 
 export type Sample = Omit<SampleEvent, 'type'>
 export type Emit = (sample: Sample) => void
@@ -10,16 +11,18 @@ const gatherMs = 50
 
 export class SampleWriter {
   readonly #path: string
+  readonly #masks: Masks
   #waiting: string[] = []
   #timer: NodeJS.Timeout | undefined
   #writing: Promise<void> = Promise.resolve()
 
-  constructor(path: string) {
+  constructor(path: string, masks: Masks = noMasks) {
     this.#path = path
+    this.#masks = masks
   }
 
   readonly emit: Emit = sample => {
-    this.#waiting.push(historyLine({ type: 'sample', ...sample }))
+    this.#waiting.push(this.#masks.line(historyLine({ type: 'sample', ...sample })))
     this.#timer ??= setTimeout(() => this.#write(), gatherMs)
   }
 

@@ -15,6 +15,7 @@ function edit(path: string, change: (text: string) => string, to = path): void {
 
 cpSync(join(import.meta.dirname, 'crashed'), scratch, { recursive: true })
 process.chdir(scratch)
+process.env.XDG_STATE_HOME = join(scratch, 'state')
 haywire(root, 'run', 'plan.yaml', '--target=target.yaml', '--yes=files', '--out=run')
 process.chdir(folder)
 mkdirSync('crashed')

@@ -1,7 +1,7 @@
 // What users wrote for a release, and what it stored, keeps working. record.ts made the fixtures.
 import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { buildProgram } from '../../app/cli/program.ts'
 import { projectRoot } from '../../app/project.ts'
@@ -45,7 +45,7 @@ describe.each(['9ea6d4a4', '2dec18ef'])('%s', release => {
   test('a fault that a crashed run left in its journal is healed', async () => {
     const crashed = join(folder, 'crashed')
     const context = JSON.parse(readFileSync(join(crashed, 'context.json'), 'utf8').replaceAll('FOLDER', crashed))
-    mkdirSync(context.runDir)
+    for (const made of [context.runDir, dirname(context.journalPath)]) mkdirSync(made, { recursive: true })
     renameSync(join(crashed, 'journal.jsonl'), context.journalPath)
     writeFileSync(join(crashed, 'marked-a'), '')
     const healing = healingOf(context, accessTo(context.target), 'heal')

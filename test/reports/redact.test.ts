@@ -54,19 +54,17 @@ test('a folder is redacted in place, JSON stays JSON, and binary files keep thei
     'a.txt': 'x 1234 y',
     'h.jsonl': '{"t":1234.5,"value":"is 1234"}\n{"t":2}\n',
     'p.bin': '\0\u00011234\0',
+    'shot.png': '\0\u00011234\0',
     'clean.txt': 'nothing',
     'ü.txt': 'pässe ü1234',
   }
   for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content)
-  expect(
-    redactFolder(folder, ['1234', 'pässe'])
-      .map(path => path.slice(folder.length + 1))
-      .sort(),
-  ).toEqual(['a.txt', 'h.jsonl', 'p.bin', 'ü.txt'])
+  redactFolder(folder, ['1234', 'pässe'])
   expect(Object.fromEntries(Object.keys(files).map(name => [name, readFileSync(join(folder, name), 'utf8')]))).toEqual({
     'a.txt': 'x [redacted] y',
     'h.jsonl': '{"t":1234.5,"value":"is [redacted]"}\n{"t":2}\n',
     'p.bin': '\0\u0001****\0',
+    'shot.png': '\0\u00011234\0',
     'clean.txt': 'nothing',
     'ü.txt': '[redacted] ü[redacted]',
   })
@@ -85,7 +83,7 @@ test('a secret is found across two pieces of a large file, and the other lines s
   const lines = (secret: string): string =>
     `{"a":"${'x'.repeat(2 ** 16 - 10)}${secret}"}\n${'{"t":2.50}\n'.repeat(9000)}`
   writeFileSync(path, lines('open-sesame'))
-  expect(redactFolder(dirname(path), ['open-sesame'])).toEqual([path])
+  redactFolder(dirname(path), ['open-sesame'])
   expect(readFileSync(path, 'utf8')).toBe(lines('[redacted]'))
 })
 

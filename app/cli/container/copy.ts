@@ -65,8 +65,8 @@ export async function copyOut(docker: DockerCommand, inProject: string[], paths:
   if (paths.length === 0) return
   const from = docker.spawn(['run', '--interactive', ...inProject, 'tar', '--create', '--null', '--files-from=-'])
   from.stdin?.on('error', () => undefined).end(paths.map(path => `./${path}\0`).join(''))
-  // With -o the files belong to this user, in the tar of GNU, macOS and BusyBox.
-  const to = spawn('tar', ['-xof', '-'], { detached: true })
+  // With -o the files belong to this user, in the tar of GNU, macOS and BusyBox. Only the owner may read a run folder.
+  const to = spawn('sh', ['-c', 'umask 077 && exec tar -xof -'], { detached: true })
   // tar may exit before it has read the padding at the end.
   to.stdin.on('error', () => undefined)
   to.once('close', () => from.stdout?.unpipe().resume())

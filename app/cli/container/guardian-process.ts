@@ -13,6 +13,7 @@ import { exitCodes } from '../../exit.ts'
 import { projectRoot } from '../../project.ts'
 import { startMark } from './copy.ts'
 import { ignoreStopSignals } from '../../../harness/host/stop-signals.ts'
+import { healingFilesOf } from '../../targets/redaction.ts'
 
 const [socketPath = '', name = ''] = process.argv.slice(2)
 const container = dockerClient({ socketPath }).getContainer(name)
@@ -56,14 +57,15 @@ async function afterExit(status: number): Promise<number> {
 
 /** Starts the run's guardian again, and waits until it has healed and posted to the webhook. */
 async function guard(run: RegisteredRun): Promise<void> {
-  const { contextPath, harness } = run
+  const { harness } = run
+  const { contextPath } = healingFilesOf(run)
   const program = join(projectRoot, `app/run/guardian-process${codeEnding}`)
   const child = spawn(process.execPath, [program, contextPath, String(harness.pid), harness.startTime])
   const guardian = identityOf(child.pid ?? 0)
   if (guardian) registerRun({ ...run, guardian })
   child.stderr.pipe(process.stderr)
   child.stderr.pipe(
-    createWriteStream(join(dirname(run.journalPath), 'guardian.log'), { flags: 'a' }).on('error', () => undefined),
+    createWriteStream(join(dirname(run.contextPath), 'guardian.log'), { flags: 'a' }).on('error', () => undefined),
   )
   await once(child, 'close')
 }

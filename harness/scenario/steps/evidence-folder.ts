@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Evidence, Outcome } from '../../history/history.ts'
+import { noMasks, type Masks } from '../../history/masks.ts'
 import { passwordsIn } from '../../text/secrets-in-text.ts'
 import { cropsOf } from './crops.ts'
 import type { Note } from './notes.ts'
@@ -22,23 +23,28 @@ interface File {
 export class EvidenceFolder {
   readonly #folder: string
   readonly #name: string
+  readonly #masks: Masks
   #files = 0
   #notesBytes = 0
 
-  constructor(folder: string, scenario: string) {
+  constructor(folder: string, scenario: string, masks: Masks = noMasks) {
+    this.#masks = masks
     this.#name = slug(scenario)
     this.#folder = join(folder, this.#name)
   }
 
-  /** Saves one file. `called` goes into the file name, where secrets cannot be redacted. */
+  /** Saves one file. `called` goes into its name. */
   keep(step: number, called: string, { title, content, contentType, ending }: File): Evidence {
     mkdirSync(this.#folder, { recursive: true })
     this.#files += 1
     const unique = `${Date.now().toString(36)}-${this.#files}`
     // A step may be called by its command.
     const safe = passwordsIn(called).reduce((text, password) => text.replaceAll(password, ''), called)
-    const name = `${String(step).padStart(2, '0')}-${slug(safe)}-${unique}.${ending}`
-    writeFileSync(join(this.#folder, name), content)
+    const name = `${String(step).padStart(2, '0')}-${slug(this.#masks.text(safe))}-${unique}.${ending}`
+    const { text, bytes } = this.#masks
+    const masked =
+      typeof content === 'string' ? text(content) : contentType.startsWith('image/') ? content : bytes(content)
+    writeFileSync(join(this.#folder, name), masked)
     return { title, path: join('evidence', this.#name, name), contentType }
   }
 
@@ -53,7 +59,7 @@ export class EvidenceFolder {
       const printed = text()
       const judgedLines = printed.split('\n').flatMap((line, at) => (isJudged?.(line) ? at + 1 : []))
       const files = [
-        { title, content: Buffer.from(printed), contentType: 'text/plain', ending: 'txt', most: notesBytes },
+        { title, content: printed, contentType: 'text/plain', ending: 'txt', most: notesBytes },
         {
           title,
           content: pictures[index],
@@ -63,10 +69,10 @@ export class EvidenceFolder {
         },
       ]
       return files.flatMap(({ content, most, ...file }) => {
-        if (!content || this.#notesBytes + content.length > most) return []
-        this.#notesBytes += content.length
+        if (content === undefined || this.#notesBytes + Buffer.byteLength(content) > most) return []
+        this.#notesBytes += Buffer.byteLength(content)
         const kept = this.keep(step, called, { ...file, content })
-        if (file.ending === 'png')
+        if (typeof content !== 'string')
           return [{ ...kept, ...cropsOf(content, { text: printed, isJudged, hasPassed: outcome === 'pass' }) }]
         return [judgedLines.length > 0 ? { ...kept, judgedLines } : kept]
       })

@@ -112,7 +112,7 @@ export class Story {
     this.#scenario = options.scenario
     this.#history = options.history
     this.#repairs = new RepairNotes(options.history)
-    this.#evidence = new EvidenceFolder(options.evidenceDir, options.scenario)
+    this.#evidence = new EvidenceFolder(options.evidenceDir, options.scenario, options.history?.masks)
     this.#without = new Set(options.without)
     this.#checks = options.checks ?? []
     this.signal = options.signal

@@ -67,7 +67,7 @@ test('what changed is told with the commands that undo it, and what is as before
       '  by hand: pcs constraint remove cli-ban-vip-on-a',
       '  by hand: pcs property set maintenance-mode=false; pcs node unmaintenance --all',
       '  by hand: pcs cluster edit',
-      `  saved copy: ${path}`,
+      "  saved copy: configuration.txt in the run's folder",
     ].join('\n'),
   ])
   expect(journal.read().configuration).toMatchObject({ phase: 'changed', by: 'harness' })

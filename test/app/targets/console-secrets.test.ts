@@ -15,3 +15,10 @@ test('a password at the end of a shortened reason is hidden whole', () => {
   expect(withoutHidden(endText('RUN', failed))).toContain('x correct horse …')
   expect(endText('RUN', withoutHiddenIn(failed))).toContain('x [redacted] was …')
 })
+
+test('a short password is hidden as a word, and not as a part of other words', () => {
+  vi.stubEnv('LOGIN', 'ank')
+  hideSecretsOf({ nodes: [{ name: 'tank', ssh: { host: 'tank', user: 'root', password: 'env:LOGIN' } }] } as Target)
+  expect(withoutHidden('tank: root:ank, -pank, ankle')).toBe('tank: root:[redacted], -p[redacted], ankle')
+  expect(withoutHidden('{"said":"a\\nank"}')).toBe('{"said":"a\\n[redacted]"}')
+})

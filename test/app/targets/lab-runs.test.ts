@@ -1,9 +1,9 @@
 // A lab is not removed under a live run, and its removal closes the journals of its own dead runs, and no others.
-import { mkdirSync, readdirSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { labCommand } from '../../../app/cli/lab.ts'
-import { redactRun } from '../../../app/targets/redaction.ts'
+import { originalsOf, redactRun } from '../../../app/targets/redaction.ts'
 import { closeJournals, runsOnLab } from '../../../app/targets/lab-runs.ts'
 import { labDir } from '../../../app/targets/twins.ts'
 import { makeKeys } from '../../../containers/twin-lab.ts'
@@ -63,14 +63,27 @@ test('the journal of a crashed run is closed; that of a real cluster with the sa
   expect(registeredRuns().map(({ run }) => run)).toEqual(['on-real'])
 })
 
-test('a redacted run is closed from its originals, which are then deleted', async () => {
+test('a run is closed from its originals, which are then deleted', async () => {
   // A part of the host key, by which the run is recognized.
   vi.stubEnv('DB_PASSWORD', 'ssh-ed25519')
   const journal = runOn('redacted', labUp(), dead)
-  expect(redactRun(dirname(journal.path)).join()).toContain('context.json')
+  const [run] = registeredRuns()
+  cpSync(dirname(journal.path), originalsOf(run), { recursive: true })
+  redactRun(run)
+  expect(readFileSync(run.contextPath, 'utf8')).not.toContain('ssh-ed25519')
   await closeJournals(runsOnLab(lab), () => undefined)
   expect(openLeases(journal.read())).toEqual([])
   expect(readdirSync(join(stateDir(), 'unhealed'))).toEqual([])
+})
+
+test('the folder of a run that has no originals is masked only once it is healed', async () => {
+  vi.stubEnv('DB_PASSWORD', 'ssh-ed25519')
+  runOn('earlier-release', labUp(), dead)
+  const [run] = registeredRuns()
+  redactRun(run)
+  expect(readFileSync(run.contextPath, 'utf8')).toContain('ssh-ed25519')
+  await closeJournals(runsOnLab(lab), () => undefined)
+  expect(readFileSync(run.contextPath, 'utf8')).not.toContain('ssh-ed25519')
 })
 
 test.for(['', '.', '..', '../my-cluster'])(

@@ -5,4 +5,4 @@ cases:
     title: A fault is in effect
     steps:
       - { fault: mark, on: a }
-      - { check: { clientCommand: cp run/journal.jsonl run/context.json . } }
+      - { check: { clientCommand: cp state/haywire/unhealed/*/*.json* . } }

@@ -1,0 +1,12 @@
+// Keeps known secrets out of the files of a run as they are written.
+
+export interface Masks {
+  /** for text that only people read */
+  text: (text: string) => string
+  /** for a binary file, which keeps its length */
+  bytes: (content: Uint8Array) => Uint8Array
+  /** for the JSON of an event, which the run goes on to judge */
+  line: (json: string) => string
+}
+
+export const noMasks: Masks = { text: text => text, bytes: content => content, line: json => json }
