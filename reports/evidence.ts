@@ -1,16 +1,20 @@
-// Prepares evidence for a report: shortens transcripts, embeds pictures, and links to all other files.
+// Prepares evidence for a report: only the lines and pixels that were judged, and links to the whole files.
 import { closeSync, openSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs'
 import { resolve, sep } from 'node:path'
 import type { Evidence } from '../harness/history/history.ts'
+import { headingsAbove } from '../harness/values/text/headings-above.ts'
+import { croppedPng } from './cropped-png.ts'
 
 export type Exhibit = { title: string; path: string; bytes: number } & (
-  | { kind: 'text'; head: string; tail: string; leftOutBytes: number; judged?: NumberedLine[] }
-  | { kind: 'picture'; dataUri: string; crops?: Evidence['crops'] }
+  | { kind: 'lines'; lines: NumberedLine[] }
+  /** a text that was judged as a whole */
+  | { kind: 'text'; head: string; tail: string; leftOutBytes: number }
+  | { kind: 'picture'; dataUri: string; isCropped: boolean }
   /** listed by name; `linked` unless a browser might run its content */
   | { kind: 'file'; linked: boolean; why: string }
 )
 
-/** A line that an assertion judged, or one near it. */
+/** A line that an assertion judged, or its heading. */
 export interface NumberedLine {
   /** from 1 */
   number: number
@@ -42,10 +46,10 @@ export class Exhibits {
     const file = this.resolve(path)
     if (file === undefined) return this.link(evidence)
     const bytes = statSync(file).size
-    if (pictureTypes.has(contentType)) return this.#picture(file, { title, path, bytes }, evidence)
-    if (/^(text\/plain|application\/(json|x-ndjson)|text\/csv)/.test(contentType))
-      return { title, path, bytes, kind: 'text', ...excerpt(file, bytes), ...judgedIn(file, evidence) }
-    return this.link(evidence)
+    if (pictureTypes.has(contentType)) return this.#picture(file, evidence)
+    if (evidence.isJudgedWhole) return { title, path, bytes, kind: 'text', ...excerpt(file, bytes) }
+    const lines = judgedIn(file, evidence)
+    return lines.length > 0 ? { title, path, bytes, kind: 'lines', lines } : this.link(evidence)
   }
 
   /** Lists the file without its content. */
@@ -57,29 +61,16 @@ export class Exhibits {
     return { title, path, bytes: statSync(file).size, kind: 'file', linked, why }
   }
 
-  #picture(
-    file: string,
-    { title, path, bytes }: { title: string; path: string; bytes: number },
-    { contentType, crops }: Evidence,
-  ): Exhibit {
-    if (bytes > this.#leftBytes)
-      return {
-        title,
-        path,
-        bytes,
-        kind: 'file',
-        linked: harmless.test(path),
-        why: 'not embedded, to keep the report small',
-      }
-    this.#leftBytes -= bytes
-    return {
-      title,
-      path,
-      bytes,
-      kind: 'picture',
-      dataUri: `data:${contentType};base64,${readFileSync(file).toString('base64')}`,
-      ...(crops && { crops }),
-    }
+  #picture(file: string, evidence: Evidence): Exhibit {
+    const { title, path, contentType, crops } = evidence
+    const whole = readFileSync(file)
+    const shown = crops ? croppedPng(whole, crops) : whole
+    const listed = { title, path, bytes: whole.length, kind: 'file', linked: harmless.test(path) } as const
+    if (!shown) return { ...listed, why: '' }
+    if (shown.length > this.#leftBytes) return { ...listed, why: 'not embedded, to keep the report small' }
+    this.#leftBytes -= shown.length
+    const dataUri = `data:${contentType};base64,${shown.toString('base64')}`
+    return { title, path, bytes: whole.length, kind: 'picture', dataUri, isCropped: crops !== undefined }
   }
 
   /** The real path of the file, or undefined if it is missing or outside the run's folder. */
@@ -93,9 +84,17 @@ export class Exhibits {
   }
 }
 
+export function pictureDataOf({ dataUri }: { dataUri: string }): Buffer {
+  return Buffer.from(dataUri.slice(dataUri.indexOf(',') + 1), 'base64')
+}
+
+export function textIn({ head, tail }: Exhibit & { kind: 'text' }): string {
+  return [head, tail].filter(Boolean).join('\n…\n')
+}
+
 /** Only the judged lines, each after its number. */
 export function judgedLinesOf(exhibit: Exhibit): string[] {
-  const lines = exhibit.kind === 'text' ? (exhibit.judged ?? []) : []
+  const lines = exhibit.kind === 'lines' ? exhibit.lines : []
   return lines.filter(({ judged }) => judged).map(sayLine)
 }
 
@@ -108,24 +107,19 @@ export function quotedEvidence(evidence: Evidence[], folder: string): string[] {
   return evidence.flatMap(one => [one.path, ...(one.judgedLines ? judgedLinesOf(new Exhibits(folder).read(one)) : [])])
 }
 
-const contextLines = 2
 const mostJudgedLines = 40
 const longestLine = 2000
 
-/** Reads the whole file, because the judged lines may lie between its head and its tail. */
-function judgedIn(file: string, { judgedLines = [] }: Evidence): { judged?: NumberedLine[] } {
-  if (judgedLines.length === 0) return {}
-  const shown = judgedLines.slice(0, mostJudgedLines)
-  const judged = readFileSync(file, 'utf8')
-    .trimEnd()
-    .split(/\r*\n/)
-    .flatMap((line, index): NumberedLine[] => {
-      const number = index + 1
-      if (shown.every(one => Math.abs(one - number) > contextLines)) return []
-      const text = line.length > longestLine ? `${line.slice(0, longestLine)}…` : line
-      return [{ number, text, judged: judgedLines.includes(number) }]
-    })
-  return judged.length === 0 ? {} : { judged }
+function judgedIn(file: string, { judgedLines = [] }: Evidence): NumberedLine[] {
+  if (judgedLines.length === 0) return []
+  const lines = readFileSync(file, 'utf8').trimEnd().split(/\r*\n/)
+  const judged = judgedLines.slice(0, mostJudgedLines).map(number => number - 1)
+  const shown = new Set([...judged, ...headingsAbove(lines, judged)])
+  return lines.flatMap((line, index) => {
+    if (!shown.has(index)) return []
+    const text = line.length > longestLine ? `${line.slice(0, longestLine)}…` : line
+    return { number: index + 1, text, judged: judgedLines.includes(index + 1) }
+  })
 }
 
 function excerpt(file: string, bytes: number): { head: string; tail: string; leftOutBytes: number } {

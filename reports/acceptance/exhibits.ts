@@ -7,14 +7,11 @@ import type { ReportWording } from './report.ts'
 
 type Shown = Exclude<Exhibit, { kind: 'file' }>
 
-/** With `logs`, the files are only listed by name, because they are too long to print. */
-export function exhibits(all: Exhibit[], { t }: ReportWording, { logs = false, hasPassed = false } = {}): Markup {
-  const cropped = all.filter(one => hasPassed && one.kind === 'picture' && one.crops).map(({ title }) => title)
-  // After a pass, a legible picture makes the page's text unnecessary, unless that marks the judged lines.
-  const isRepeated = (one: Exhibit): boolean => one.kind === 'text' && !one.judged && cropped.includes(one.title)
-  const shown = logs ? [] : all.filter((one): one is Shown => one.kind !== 'file' && !isRepeated(one))
-  const named = all.filter(one => !(shown as Exhibit[]).includes(one))
-  const texts = shown.filter(({ kind }) => kind === 'text')
+/** Files of which nothing was judged are only listed by name. */
+export function exhibits(all: Exhibit[], { t }: ReportWording): Markup {
+  const shown = all.filter(one => one.kind !== 'file')
+  const named = all.filter(one => one.kind === 'file')
+  const texts = shown.filter(({ kind }) => kind !== 'picture')
   const pictures = shown.filter(({ kind }) => kind === 'picture')
   const pairs = Array.from({ length: Math.max(texts.length, pictures.length) }, (_, index) =>
     [texts[index], pictures[index]].filter(one => one !== undefined),
@@ -27,13 +24,13 @@ function exhibit(one: Shown, { t }: Pick<ReportWording, 't'>): Markup {
   return html`<figure class="${one.kind}"><figcaption>${one.title} <span class="mono">${one.path}</span></figcaption>${
     one.kind === 'picture'
       ? pictureHtml(one, t('screenshot', { title: one.title }))
-      : one.judged
-        ? markedLines(one.judged)
+      : one.kind === 'lines'
+        ? markedLines(one.lines)
         : html`<pre>${excerpt(one, t('shortened-here-file-has-all'))}</pre>`
   }</figure>`
 }
 
-/** The judged lines stand out from those around them. */
+/** The judged lines stand out from their headings. */
 function markedLines(lines: NumberedLine[]): Markup[] {
   return lines.map((line, index) => {
     const gap = line.number > (lines[index - 1]?.number ?? 0) + 1 && html`<pre class="line">  …</pre>`
@@ -41,7 +38,7 @@ function markedLines(lines: NumberedLine[]): Markup[] {
   })
 }
 
-/** If it is not known which lines were judged, any may be the one, so the output of a status command stays whole. */
+/** Enough for all the output of a status command. */
 const headRows = 55
 const tailRows = 15
 /** The characters in a full-width row. */

@@ -4,7 +4,7 @@ import type { StepResults } from '../test-plan/steps.ts'
 import { small, type Cell } from './blocks.ts'
 import type { ReportWording } from './report.ts'
 
-/** The annex has more of them, with the lines around them. */
+/** The annex has more of them, with their headings. */
 const mostLines = 12
 /** For one step: enough for a photo from a phone. */
 const picturesBytes = 12_000_000
@@ -16,7 +16,12 @@ export function judgedEvidence(
   { t, translate }: ReportWording,
 ): Cell[] {
   const files = new Exhibits(folder, picturesBytes)
-  const all = evidence.map(one => ({ ...files.read(one), title: translate(one.title), judgedLines: one.judgedLines }))
+  const all = evidence.map(one => ({
+    ...files.read(one),
+    title: translate(one.title),
+    judgedLines: one.judgedLines,
+    isText: one.contentType === 'text/plain',
+  }))
   const pictures = all.filter(one => one.kind === 'picture')
   const shown = result === 'pass' && !attested ? pictures.slice(0, 1) : pictures
   const others = all.filter(
@@ -26,7 +31,7 @@ export function judgedEvidence(
   const outputs = Array.from(alike, ([text, those]): Cell => {
     // A failure may have no line to show, because the expected text was missing.
     if (text === '')
-      return those.map(({ kind, title, path }) => (kind === 'file' || result !== 'pass') && small(`${title}: ${path}`))
+      return those.map(({ isText, title, path }) => (!isText || result !== 'pass') && small(`${title}: ${path}`))
     const more = (those[0]?.judgedLines?.length ?? 0) - mostLines
     return [
       small(those.map(({ title }) => title).join('; ')),
@@ -38,7 +43,7 @@ export function judgedEvidence(
   return [
     ...outputs.filter(cell => cell.some(Boolean)),
     ...shown.map((picture): Cell => [
-      { text: picture.crops ? t('cropped', { title: picture.title }) : picture.title, picture },
+      { text: picture.isCropped ? t('cropped', { title: picture.title }) : picture.title, picture },
       leftOut > 0 && small(t('more-screenshots', { number: leftOut })),
     ]),
   ]

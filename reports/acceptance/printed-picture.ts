@@ -1,17 +1,9 @@
-// The parts and the size in which a screenshot or photo is printed, alike in the PDF and the Word file.
-import { heightOf, type Area } from '../../harness/scenario/steps/crops.ts'
-import type { Exhibit } from '../evidence.ts'
+// The size in which a screenshot or photo is printed, alike in the PDF and the Word file.
+import { pictureDataOf, type Exhibit } from '../evidence.ts'
 import { html, Markup } from '../html/markup.ts'
 import { pictureIn, type Picture } from './picture.ts'
 
-export type Shot = Pick<Exhibit & { kind: 'picture' }, 'dataUri' | 'crops'>
-
-interface PrintedPicture {
-  picture: Picture
-  /** below each other */
-  parts: Area[]
-  mmPerPixel: number
-}
+export type Shot = Pick<Exhibit & { kind: 'picture' }, 'dataUri' | 'isCropped'>
 
 /** In mm. */
 const rooms = { cropped: { width: 168, height: 125 }, whole: { width: 120, height: 70 } }
@@ -19,32 +11,16 @@ const rooms = { cropped: { width: 168, height: 125 }, whole: { width: 120, heigh
 const mostMmPerPixel = 0.16
 
 /** Undefined unless it is a PNG or a JPEG. */
-export function printedPicture({ dataUri, crops = [] }: Shot): PrintedPicture | undefined {
-  const picture = pictureIn(Buffer.from(dataUri.slice(dataUri.indexOf(',') + 1), 'base64'))
+export function printedPicture({ dataUri, isCropped }: Shot): { picture: Picture; mmPerPixel: number } | undefined {
+  const picture = pictureIn(pictureDataOf({ dataUri }))
   if (!picture) return undefined
-  const { width, height } = picture
-  const inside = crops
-    .map(({ x, y, ...size }) => ({
-      x,
-      y,
-      width: Math.min(size.width, width - x),
-      height: Math.min(size.height, height - y),
-    }))
-    .filter(part => part.x >= 0 && part.y >= 0 && part.width > 0 && part.height > 0)
-  const [parts, room] = inside.length > 0 ? [inside, rooms.cropped] : [[{ x: 0, y: 0, width, height }], rooms.whole]
-  const fitting = [room.height / heightOf(parts), ...parts.map(part => room.width / part.width)]
-  return { picture, parts, mmPerPixel: Math.min(mostMmPerPixel, ...fitting) }
+  const room = isCropped ? rooms.cropped : rooms.whole
+  return { picture, mmPerPixel: Math.min(mostMmPerPixel, room.height / picture.height, room.width / picture.width) }
 }
 
 export function pictureHtml(shot: Shot, description: string): Markup {
-  const source = new Markup(shot.dataUri)
-  const printed = shot.crops && printedPicture(shot)
-  if (!printed) return html`<img alt="${description}" src="${source}">`
-  const { picture, parts, mmPerPixel } = printed
-  const crops = parts.map(
-    ({ x, y, width, height }) =>
-      html`<svg viewBox="${x} ${y} ${width} ${height}" style="width:${(width * mmPerPixel).toFixed(1)}mm">
-<image width="${picture.width}" height="${picture.height}" href="${source}"/></svg>`,
-  )
-  return html`<div class="crops" role="img" aria-label="${description}">${crops}</div>`
+  const printed = shot.isCropped && printedPicture(shot)
+  const size =
+    printed && html` class="cropped" style="width:${(printed.picture.width * printed.mmPerPixel).toFixed(1)}mm"`
+  return html`<img alt="${description}" src="${new Markup(shot.dataUri)}"${size}>`
 }

@@ -44,7 +44,7 @@ function stepRows(
   const result = planStep ? undefined : (outcome ?? (to === undefined ? 'unknown' : undefined))
   const expected = planStep ? (step.expected ?? '') : expectedWords(step.expected ?? '', t('as-documented'))
   const observed = readable(step.observed ?? '')
-  // Logs that are collected at the end are only listed by name.
+  // It only lists the logs that are collected at the end.
   const kept = stage === 'judge' && evidence.length > 0
   const facts = [
     expected !== '' && fact(t('expected'), cut(translateReason(expected), shownCharacters)),
@@ -60,7 +60,6 @@ ${
   html`<tr class="evidence"><td colspan="3">${exhibits(
     evidence.map(one => files.read(one)),
     words,
-    { logs: kept, hasPassed: (outcome ?? 'pass') === 'pass' },
   )}</td></tr>`
 }`
 }

@@ -231,23 +231,13 @@ function outputLine(text: string): Paragraph {
   return new Paragraph({ style: 'Small', children: [new TextRun({ text: forXml(text), font: 'Courier New' })] })
 }
 
-/** The file has the whole picture, so that its reader can undo the cropping. */
 function pictureOf(shot: Shot): Paragraph[] {
   const printed = printedPicture(shot)
   if (!printed) return []
-  const { picture, parts, mmPerPixel } = printed
-  const scale = (mmPerPixel * 96) / 25.4
-  return parts.map(({ x, y, width, height }) => {
-    const crop = {
-      left: (100 * x) / picture.width,
-      top: (100 * y) / picture.height,
-      right: (100 * (picture.width - x - width)) / picture.width,
-      bottom: (100 * (picture.height - y - height)) / picture.height,
-    }
-    const transformation = { width: width * scale, height: height * scale }
-    const image = new ImageRun({ type: picture.type, data: picture.data, crop, transformation, outline })
-    return new Paragraph({ style: 'Normal', children: [image] })
-  })
+  const { type, data, width, height } = printed.picture
+  const scale = (printed.mmPerPixel * 96) / 25.4
+  const image = new ImageRun({ type, data, transformation: { width: width * scale, height: height * scale }, outline })
+  return [new Paragraph({ style: 'Normal', children: [image] })]
 }
 
 function paragraphOf({ label, text, style, tone }: Line, options: IParagraphOptions = {}): Paragraph {

@@ -10,7 +10,7 @@ import { FileSystemWriter } from 'allure-js-commons/sdk/reporter'
 import { sayMs } from '../../harness/time/duration.ts'
 import type { Evidence } from '../../harness/history/history.ts'
 import { sayTested } from '../cluster-kind.ts'
-import { Exhibits, judgedLinesOf } from '../evidence.ts'
+import { Exhibits, judgedLinesOf, pictureDataOf, sayLine, textIn, type Exhibit } from '../evidence.ts'
 import { sayDataLoss } from '../html/words.ts'
 import type { ScenarioReport } from '../model.ts'
 import { oneLine, plain } from '../redact.ts'
@@ -54,11 +54,11 @@ export function writeAllureResults(report: RunReport, runDir: string, counting?:
   for (const entry of entriesOf(report, counting)) {
     const { scenario, report: own, path } = entry
     const folder = resolve(runDir, path)
-    const exhibits = new Exhibits(folder)
+    const exhibits = new Exhibits(folder, Infinity)
     const result = resultOf(entry, report.plan, {
       at: t => Math.round(Date.parse(own.startedAt) + t),
       attach: evidence => attachment(evidence, folder, exhibits, writer),
-      judgedLines: evidence => judgedLinesOf(exhibits.read(evidence)),
+      judgedLines: evidence => (evidence.judgedLines ? judgedLinesOf(exhibits.read(evidence)) : []),
     })
     for (const one of [result, ...skippedResults(scenario, own, result)]) writer.writeResult(one)
   }
@@ -186,21 +186,19 @@ function descriptionOf({ scenario, planCase }: Counting): string {
     .join('\n')
 }
 
-/** Allure renders HTML and SVG attachments, so all other types are attached as plain text. */
-const shownAsTheyAre = new Set(['image/png', 'image/jpeg', 'application/json', 'text/csv'])
+/** Allure's report embeds its attachments, so they have only what report.html shows. */
+function attachment(evidence: Evidence, runDir: string, exhibits: Exhibits, writer: FileSystemWriter): Attachment[] {
+  const exhibit = exhibits.read(evidence)
+  const isPicture = exhibit.kind === 'picture'
+  const source = `${idOf(`${runDir} ${evidence.path}`)}-attachment${isPicture ? extname(evidence.path) : '.txt'}`
+  writer.writeAttachment(source, contentOf(exhibit))
+  return [{ name: oneLine(evidence.title), type: isPicture ? evidence.contentType : 'text/plain', source }]
+}
 
-function attachment(
-  { title, path, contentType }: Evidence,
-  runDir: string,
-  exhibits: Exhibits,
-  writer: FileSystemWriter,
-): Attachment[] {
-  const file = exhibits.resolve(path)
-  if (file === undefined) return []
-  const harmless = shownAsTheyAre.has(contentType)
-  const source = `${idOf(`${runDir} ${path}`)}-attachment${harmless ? extname(path) : '.txt'}`
-  writer.writeAttachmentFromPath(source, file)
-  return [{ name: oneLine(title), type: harmless ? contentType : 'text/plain', source }]
+function contentOf(exhibit: Exhibit): Buffer {
+  if (exhibit.kind === 'picture') return pictureDataOf(exhibit)
+  const shown = exhibit.kind === 'lines' ? exhibit.lines.map(sayLine) : exhibit.kind === 'text' ? [textIn(exhibit)] : []
+  return Buffer.from([...shown, `The whole file is ${exhibit.path} in the run's folder.`].join('\n'))
 }
 
 /** Ids are deterministic, so regenerated results replace the old ones. */

@@ -8,7 +8,7 @@ import { HistoryTail } from '../../harness/history/tail.ts'
 import { now, type RunClock } from '../../harness/time/clock.ts'
 import { oneLine, plain, redactor } from '../redact.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
-import { Exhibits } from '../evidence.ts'
+import { Exhibits, textIn } from '../evidence.ts'
 import { wordsOf } from '../acceptance/report.ts'
 import type { Glossary } from '../glossary.ts'
 import type { Language } from '../language/language.ts'
@@ -122,9 +122,9 @@ export class Follower {
     if (file === undefined) return undefined
     if (/\.(png|jpe?g|webp)$/.test(file)) return { picture: file }
     if (this.#judged.has(path)) return { text: this.#clean(readFileSync(file, 'utf8').replaceAll('\r', '')) }
-    const shown = exhibits.read({ title: '', path: inside, contentType: 'text/plain' })
+    const shown = exhibits.read({ title: '', path: inside, contentType: 'text/plain', isJudgedWhole: true })
     if (shown.kind !== 'text') return undefined
-    return { text: this.#clean([shown.head, shown.tail].filter(Boolean).join('\n…\n')) }
+    return { text: this.#clean(textIn(shown)) }
   }
 
   /** Call this when the run is over: sends the remaining events and the result. */

@@ -56,7 +56,7 @@ function capped(text: string): string {
 }
 
 function exhibitWord({ kind }: Exhibit): string {
-  return { text: 'transcript', picture: 'screenshot', file: 'file' }[kind]
+  return { lines: 'transcript', text: 'transcript', picture: 'screenshot', file: 'file' }[kind]
 }
 
 function exhibitPart(exhibit: Exhibit): Markup {
@@ -68,12 +68,11 @@ ${exhibit.why && html`<p class="muted">${exhibit.why}</p>`}</div>`
   if (exhibit.kind === 'picture')
     return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5>
 <img alt="Screenshot: ${title}" src="${new Markup(exhibit.dataUri)}" loading="lazy" decoding="async"></div>`
-  const whole = html`<pre tabindex="0">${textOf(exhibit)}</pre>`
-  const judged =
-    exhibit.judged &&
-    html`<div class="judged">${exhibit.judged.map(numberedLine)}</div>
-<details><summary>The marked lines were judged. Show all lines</summary>${whole}</details>`
-  return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5>${judged ?? whole}</div>`
+  const shown =
+    exhibit.kind === 'lines'
+      ? html`<div class="judged">${exhibit.lines.map(numberedLine)}</div>`
+      : html`<pre tabindex="0">${textOf(exhibit)}</pre>`
+  return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5>${shown}</div>`
 }
 
 function numberedLine({ number, text, judged }: NumberedLine): Markup {

@@ -82,7 +82,7 @@ ${made.map((attempt, number) => attemptLine(attempt, made.length > 1 && `Attempt
 function numberedStep(step: StepResults, anchor: string, exhibits: Exhibit[]): Markup {
   const { number, title, result, expected, observed } = step
   const facts = factList({ Expected: expected.join('\n'), Observed: observed.join('\n') })
-  const isOpen = (one: Exhibit): boolean => result !== 'pass' || one.kind !== 'text' || one.judged !== undefined
+  const isOpen = (one: Exhibit): boolean => result !== 'pass' || one.kind === 'lines' || one.kind === 'picture'
   const others = exhibitList(exhibits.filter(one => !isOpen(one)))
   return html`<li class="step ${resultTones[result]}" id="${anchor}-${number}">
 <p class="title"><b>${number}. ${title}</b><span class="time">${resultWord(result)}</span></p>

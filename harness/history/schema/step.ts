@@ -9,10 +9,11 @@ const evidence = z.strictObject({
   path: z.string().describe("Relative to the run's folder."),
   contentType: z.string(),
   judgedLines: z.array(z.number()).optional().describe('The lines of this text that decided, counted from 1.'),
+  isJudgedWhole: z.literal(true).optional().describe('All of this text decided.'),
   crops: z
     .array(z.strictObject({ x: z.number(), y: z.number(), width: z.number(), height: z.number() }))
     .optional()
-    .describe('The parts of this screenshot that are printed, in pixels.'),
+    .describe('The parts of this screenshot that reports show, in pixels.'),
   judgedRows: z
     .array(z.array(z.string()))
     .optional()

@@ -1,5 +1,6 @@
-// Chooses the parts of a screenshot that reports print: the judged lines with their headings. The file stays whole.
+// Chooses the parts of a screenshot that reports get: the judged lines with their headings. The file stays whole.
 import type { Evidence } from '../../history/history.ts'
+import type { Note } from './notes.ts'
 
 /** In pixels of the screenshot. */
 export type Area = NonNullable<Evidence['crops']>[number]
@@ -20,31 +21,24 @@ export interface PicturedLine {
 export const picturedLines = new WeakMap<Uint8Array, PicturedLine[]>()
 
 /** In pixels. `beside` has room for a status icon, and `height` is about half a printed page. */
-const room = { above: 10, beside: 56, gap: 90, height: 900 }
-const mostCrops = 4
+const room = { above: 4, beside: 56, height: 900 }
 
-/** A step that did not pass shows all of a page that fits, because an error message may be anywhere on it. */
+/** Without a judged line it chooses nothing, unless the step has judged the page as a whole. */
 export function cropsOf(
   picture: Uint8Array,
-  {
-    text,
-    isJudged,
-    hasPassed,
-  }: { text: string; isJudged: ((line: string) => boolean) | undefined; hasPassed: boolean },
+  { text, isJudged, isWhole }: { text: string } & Pick<Note, 'isJudged' | 'isWhole'>,
 ): Pick<Evidence, 'crops' | 'judgedRows'> {
   const lines = picturedLines.get(picture) ?? []
   const judged = lines.filter(line => isJudged?.(line.text))
-  const content = cropsAround(
-    lines.flatMap(({ area, isMarginal }) => (isMarginal && hasPassed ? [] : area)),
-    lines,
-  )
-  const isWhole = judged.length === 0 || (!hasPassed && heightOf(content) <= room.height)
-  const wanted = judged.flatMap(({ area, headings }) => [area, ...headings])
-  const crops = withinHeight(isWhole ? content : cropsAround(wanted, lines))
+  const content = lines.flatMap(({ area, isMarginal }) => (isWhole && !isMarginal ? area : []))
+  const wanted = judged.flatMap(({ area, headings }) => [...headings, area])
+  const areas = wanted.length > 0 || content.length === 0 ? wanted : [areaAround(content)]
+  const others = lines.map(({ area }) => area).filter(other => !areas.some(area => overlap(area, other)))
+  const crops = withinHeight([...new Map(areas.map(area => [JSON.stringify(area), padded(area, others)])).values()])
   // The step's own text may mask more than the page's does.
   const judgedRows = judged.map(({ cells }) => cells).filter(row => row.length > 1 && text.includes(row.join(' ')))
   return {
-    ...(crops.length > 0 && { crops }),
+    crops,
     ...(judgedRows.length > 0 && { judgedRows: judgedRows.slice(0, mostRows) }),
   }
 }
@@ -63,40 +57,28 @@ export function overlap(a: Area, b: Area): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < bottomOf(b) && b.y < bottomOf(a)
 }
 
-/** Strips of one width, from top to bottom. They take in the neighbouring lines that they would cut. */
-function cropsAround(wanted: Area[], lines: PicturedLine[]): Area[] {
-  if (wanted.length === 0) return []
-  const widened = stripsOf(wanted).map(strip =>
-    areaAround([strip, ...lines.map(({ area }) => area).filter(area => overlap(area, padded(strip)))]),
-  )
-  return stripsOf(widened).map(padded)
+/** The margin ends where another line begins. */
+function padded(area: Area, others: Area[]): Area {
+  const beside = others.filter(other => other.y < bottomOf(area) && area.y < bottomOf(other))
+  const [before, after] = [beside.filter(({ x }) => x < area.x), beside.filter(({ x }) => x > area.x)]
+  const x = Math.floor(Math.max(0, area.x - room.beside, ...before.map(other => other.x + other.width)))
+  const right = Math.ceil(Math.min(area.x + area.width + room.beside, ...after.map(other => other.x)))
+  const y = Math.max(0, Math.floor(area.y - room.above))
+  return { x, y, width: right - x, height: Math.ceil(bottomOf(area) + room.above) - y }
 }
 
-function stripsOf(areas: Area[], gap = room.gap): Area[] {
-  const { x, width } = areaAround(areas)
-  const strips: Area[] = []
-  for (const area of areas.toSorted((a, b) => a.y - b.y)) {
-    const last = strips.at(-1)
-    if (last && area.y - bottomOf(last) <= gap) Object.assign(last, areaAround([last, area]))
-    else strips.push({ ...area, x, width })
-  }
-  return strips.length > mostCrops ? stripsOf(strips, gap * 2) : strips
-}
-
-function padded(area: Area): Area {
-  const [x, y] = [Math.max(0, Math.floor(area.x - room.beside)), Math.max(0, Math.floor(area.y - room.above))]
-  const [right, bottom] = [Math.ceil(area.x + area.width + room.beside), Math.ceil(bottomOf(area) + room.above)]
-  return { x, y, width: right - x, height: bottom - y }
-}
-
+/** The cells of one row count once. */
 function withinHeight(crops: Area[]): Area[] {
+  let [used, bottom] = [0, 0]
   return crops
-    .map((crop, index) => ({ ...crop, height: Math.min(crop.height, room.height - heightOf(crops.slice(0, index))) }))
-    .filter(({ height }) => height > 0)
-}
-
-export function heightOf(crops: Area[]): number {
-  return crops.reduce((sum, { height }) => sum + height, 0)
+    .toSorted((a, b) => a.y - b.y)
+    .flatMap(crop => {
+      const shared = Math.max(0, bottom - crop.y)
+      const height = Math.min(crop.height, room.height - used + shared)
+      used += Math.max(0, height - shared)
+      bottom = Math.max(bottom, crop.y + height)
+      return height > 0 ? { ...crop, height } : []
+    })
 }
 
 function bottomOf({ y, height }: Area): number {

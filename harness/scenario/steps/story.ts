@@ -322,9 +322,9 @@ export class Story {
     throw new (outcome === 'fail' ? ExpectationFailed : NotAttested)(`${title}: ${observed}`)
   }
 
-  /** Saves a text file as evidence, named after `title`. */
+  /** Saves a text that the step has judged as a whole, so reports show all of it. */
   keepText(title: string, text: string): Evidence {
-    return this.keep(title, text, 'text/plain', 'txt')
+    return { ...this.keep(title, text, 'text/plain', 'txt'), isJudgedWhole: true }
   }
 
   keep(title: string, content: string | Uint8Array, contentType: string, ending: string): Evidence {
