@@ -4,7 +4,7 @@ import { deniedAccess, errorStart, httpFailure, httpRefusal, loginWords } from '
 import type { NamedCheck } from './keys.ts'
 import { nearMissIn } from './near-misses.ts'
 import type { Output } from './output.ts'
-import { nodeIn, quoted } from './text.ts'
+import { nodeIn, quoted, singleLineOf } from './text.ts'
 import { comparisonsIn, problemIn, selected, type Judging, printedIn, spellingsOf } from './conditions.ts'
 import { isUndecodable, undecodable } from './non-answers.ts'
 import { expectsText } from '../source.ts'
@@ -67,7 +67,7 @@ function whyContradicted(source: NamedCheck, output: Output, judging: Judging): 
 }
 
 function sayShown(shown: string): string {
-  return shown.trim() === '' ? 'nothing' : quoted(shown)
+  return shown.trim() === '' ? 'nothing' : quoted(singleLineOf(shown))
 }
 
 function passesOnLoginPage(source: NamedCheck, { text, loginPage }: Output, judging: Judging): boolean {

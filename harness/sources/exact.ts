@@ -11,7 +11,7 @@ import { cutNumberIn } from './cut-numbers.ts'
 import type { Source } from './keys.ts'
 import { isUndecodable, undecodable, whyNoAnswer } from './non-answers.ts'
 import { lineFilter, variablesAt, type Place } from './placeholders.ts'
-import { quoted, withFullNames } from './text.ts'
+import { quoted, singleLineOf, withFullNames } from './text.ts'
 import { displayed } from '../text/displayed-text.ts'
 
 /** `only` and `ignore` come first, and apply to a page's rows and fields as they do to lines. */
@@ -21,7 +21,7 @@ export function selectionOf(source: Source, { text, layout, markup }: Output, pl
   const keptIn = (all: string): string => all.split('\n').filter(isKept).join('\n')
   const selection = select(withValuesOf(variablesAt(place), source), {
     text: keptIn(displayed(text)),
-    shown: shown && keptIn(shown),
+    shown: shown && singleLineOf(keptIn(shown)),
     markup,
     layout: layout && {
       tables: layout.tables.map(table => ({ ...table, rows: kept(table.rows) })),

@@ -24,6 +24,7 @@ import { secretsIn } from '../values/secrets.ts'
 import { exactAnswer } from './exact.ts'
 import { unlessSlow, UserPattern } from '../text/user-pattern.ts'
 import { ambiguityIn } from './ambiguity.ts'
+import { tapedJudgement } from '../tape.ts'
 
 /** Judges the output as it is, and masks only what is shown. */
 export function judge(
@@ -49,7 +50,14 @@ export function judge(
     const searched = source.extract === undefined ? masked : text
     return { ...judged, value: values ?? valueIn(source, selected(searched, source, judging)) }
   }, unjudged)
-  return { ...said, ...(problem !== undefined && { problem: safe(problem) }), shown, value: safe(value), output }
+  const result = {
+    ...said,
+    ...(problem !== undefined && { problem: safe(problem) }),
+    shown,
+    value: safe(value),
+    output,
+  }
+  return tapedJudgement({ source, place, result })
 }
 
 export function unjudged(why: string): Judgement {

@@ -40,23 +40,26 @@ export function judgedOutput(
 ): JudgedOutput {
   const { expect = [], extract, only } = check
   const whole = redacted(displayed(`${masked}\n${errors}${expect.some(hasVersion) ? versions : ''}`))
-  const all = withoutMetricComments(withoutSecrets(whole), [...expect, extract, only])
+  const safe = withoutSecrets(whole)
+  const all = withoutMetricComments(safe, [...expect, extract, only])
     .split('\n')
     .filter(line => line.trim() !== '')
   const searched = all.filter(lineFilter(check, place))
   const decisive = new Set(isCompared ? all.filter(isCompared) : decisiveLines(exact ? {} : check, searched, place))
   const ofValues = new Set(exact?.values.flatMap(({ lines = [] }) => lines.map(line => line.trim())))
+  // A line in which a secret is masked keeps its number.
+  const [unmasked, safeLines] = [displayed(text).split('\n'), safe.split('\n')]
+  const isAligned = safeLines.length === displayed(`${text}\n${errors}`).split('\n').length
+  for (const [index, line] of isAligned ? unmasked.entries() : [])
+    if (ofValues.has(line.trim())) ofValues.add(safeLines[index]?.trim() ?? '')
   const lines = all.filter(line => decisive.has(line) || ofValues.has(line.trim())).map(line => line.trim())
   const judged = new Set(lines)
-  // That a text is absent rests on every line.
-  const marked = judged.size === 0 && check.absent ? new Set(searched.map(line => line.trim())) : judged
   const absent = (check.absent ?? []).map(words => `no ${quoted(redacted(filledIn(words, place)))}`)
   const shown = [...(judged.size > 0 ? [quotedLines([...judged])] : []), ...absent]
-  // A page starts with its menus, which say nothing about the step.
-  const printed = all.length > 0 && (!check.page || check.module) ? `: ${quoted(all.join(' '))}` : ''
+  const printed = all.length === 1 && (!check.page || check.module) ? `: ${quoted(all.join(' '))}` : ''
   return {
     said: exact?.said ?? (shown.length > 0 ? `showed ${listed(shown)}` : `succeeded${printed}`),
-    isJudged: line => marked.has(line.trim()),
+    isJudged: line => judged.has(line.trim()),
     text() {
       const kept = asEvidence(whole)
       const cut = lines.filter(line => !kept.includes(line)).slice(0, most.rescued)

@@ -64,11 +64,17 @@ export function quotedAgainst(line: string, others: string[]): string {
   return quoted(line.length > quotedCharacters && start > 0 ? `…${line.slice(start)}` : line)
 }
 
-/** The line that shares most words with `wanted`, or the whole text if none shares any. */
+/** For an output in which no line was judged. Reports get the message, and any line may have a secret. */
+export function singleLineOf(text: string): string {
+  const { length } = text.split('\n').filter(line => line.trim() !== '')
+  return length > 1 ? `… (${length} lines)` : text
+}
+
+/** The line that shares most words with `wanted`, or else the only line. */
 export function nearestLine(text: string, wanted: string): string {
   const words = wanted.toLowerCase().match(/\p{L}{3,}/gu) ?? []
   const lines = text.split('\n')
   const shared = lines.map(line => words.filter(word => line.toLowerCase().includes(word)).length)
   const most = shared.reduce((a, b) => Math.max(a, b), 0)
-  return most === 0 ? text : (lines[shared.indexOf(most)] ?? text)
+  return most === 0 ? singleLineOf(text) : (lines[shared.indexOf(most)] ?? text)
 }

@@ -41,7 +41,10 @@ function configurations(runs: AcceptanceRun[], words: ReportWording): Markup[] {
     const title = `${words.t('product-own-configuration-before-first-fault')}: ${name}`
     return files.resolve('configuration.txt') === undefined
       ? []
-      : exhibits([files.read({ title, path: 'configuration.txt', contentType: 'text/plain', isJudgedWhole: true })], words)
+      : exhibits(
+          [files.read({ title, path: 'configuration.txt', contentType: 'text/plain', isJudgedWhole: true })],
+          words,
+        )
   })
 }
 

@@ -37,7 +37,7 @@ export function checkCommand(): Command {
     .argument('[file]', 'the target file; optional with --from')
     .option('--accept', 'add the `labels` and `notChecked` entries that this cluster needs to the file')
     .option('--yes <name>', 'on Kubernetes: confirm, with the name of the target, that Haywire may add its helpers')
-    .option('--save <file>', 'also write all that was read to this file, with secrets masked, for a bug report')
+    .option('--save <file>', 'also write what was read and judged to this file, for a bug report')
     .addOption(
       new Option('--from <file>', 'read the answers in a file of --save, and not the cluster').conflicts([
         'save',

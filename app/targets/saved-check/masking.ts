@@ -60,8 +60,8 @@ export function maskedAsk({ at, ask }: Question): string {
 }
 
 /** The `mark` that ends a script's output must not be taken for a part of a secret before it. */
-export function maskedAnswer<Answer>(answer: Answer, mark: string): Answer {
-  return maskedData(answer, text => text.split(mark).map(maskedText).join(mark))
+export function maskedAnswer<Answer>(answer: Answer, mark: string, further = (text: string): string => text): Answer {
+  return maskedData(answer, text => text.split(mark).map(maskedText).map(further).join(mark))
 }
 
 /** Every text in the data, and the values of the keys that name a secret. */

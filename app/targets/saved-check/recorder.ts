@@ -3,10 +3,11 @@ import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { AccessError } from '../../../harness/access.ts'
 import type { PageState } from '../../../harness/access/browser/trail.ts'
-import { currentTest, type Kept, type Question, type Tape } from '../../../harness/tape.ts'
+import { currentTest, type JudgedRead, type Kept, type Question, type Tape } from '../../../harness/tape.ts'
 import { textOf } from '../../../harness/text/error-text.ts'
 import { savedPage, type Exchange, type SavedCheck } from './format.ts'
 import { maskedAnswer, maskedAsk, maskedPage, without } from './masking.ts'
+import { UnjudgedWords } from './unjudged.ts'
 
 interface Asked {
   during: string | undefined
@@ -24,6 +25,7 @@ export class Recorder implements Tape {
   /** all that were read, sent or received */
   readonly secrets = new Set<string>()
   readonly #asked: Asked[] = []
+  readonly #reads: JudgedRead[] = []
   readonly #names: string[]
 
   /** `names` are no secrets, although a load balancer's cookie may have one as its value. */
@@ -66,16 +68,34 @@ export class Recorder implements Tape {
     }
   }
 
-  /** Known secrets go first, because a pattern might mask only a part of one. */
-  masked(): Pick<SavedCheck, 'mark' | 'exchanges' | 'pages'> {
+  judged(read: JudgedRead): void {
+    this.#reads.push(read)
+  }
+
+  /**
+   * Known secrets go first, because a pattern might mask only a part of one. The words of `known` are not masked for
+   * being unjudged. Haywire reads all of a built-in product's own outputs.
+   */
+  masked({
+    known,
+    isBuiltIn,
+  }: {
+    known: unknown
+    isBuiltIn: boolean
+  }): Pick<SavedCheck, 'mark' | 'exchanges' | 'pages'> {
     const pages: SavedCheck['pages'] = []
     const exchanges: Exchange[] = []
     const latest = new Map<string, { exchange: Exchange; outcome: string }>()
-    for (const { during, at, ask, only, ...raw } of without([...this.secrets], this.#asked.map(exchangeOf))) {
+    const all = this.#asked.map(exchangeOf)
+    const isUsers = ({ during = '' }: Exchange): boolean => !isBuiltIn || /^(?:checks|inSync)\./.test(during)
+    const bodies = all.filter(isUsers).flatMap(({ answer }) => (Object(answer) as { body?: string }).body ?? [])
+    const unjudged = new UnjudgedWords(this.#reads, bodies, known)
+    const maskings = all.map(exchange => (isUsers(exchange) ? unjudged.in(exchange.answer) : undefined))
+    for (const [index, { during, at, ask, only, ...raw }] of without([...this.secrets], all).entries()) {
       const { shows, status }: PageState = Object(raw.answer)
       const page = shows && placeOf(savedPage(maskedPage(shows)), pages)
       const question = { during, at, ask: maskedAsk({ at, ask }), only }
-      const outcome = page === undefined ? maskedAnswer(raw, this.mark) : { answer: { status }, page }
+      const outcome = page === undefined ? maskedAnswer(raw, this.mark, maskings[index]) : { answer: { status }, page }
       const [key, same] = [JSON.stringify(question), JSON.stringify(outcome, withoutDuration)]
       const before = latest.get(key)
       if (before?.outcome === same) before.exchange.times = (before.exchange.times ?? 1) + 1

@@ -54,7 +54,7 @@ export async function saveCheck(
       printed: told.printed.map(maskedText),
       ending: { ...ending, message: maskedText(told.ending.message) },
       target: { ...told.target, nodes: told.target.nodes.map(node => ({ ...node })) },
-      ...recorder.masked(),
+      ...recorder.masked({ known: told, isBuiltIn: !('onNodes' in target) }),
     })
     writeFileSync(path, text, { mode: 0o600 })
     process.stderr.write(`${notesOn(path, secrets, leftOut).join('\n')}\n`)
@@ -82,8 +82,7 @@ function changesTo(written: Target, found: Target): Record<string, unknown> {
 function notesOn(path: string, secrets: string[], leftOut: number): string[] {
   const hasWord = secrets.some(secret => secret !== '' && !isDistinctive(secret))
   return [
-    `saved in ${path}. Secrets are masked, but it has addresses, host names, user names and all that the cluster ` +
-      'showed. Read it before you send it.',
+    `saved in ${path}. It has addresses, host names, user names and all that was judged. Read it before you send it.`,
     ...(hasWord
       ? ['warning: a password is short or an ordinary word. A reader may guess it from the places where it is masked.']
       : []),

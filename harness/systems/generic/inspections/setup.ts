@@ -15,6 +15,7 @@ import { whyUnmet } from './preconditions.ts'
 import { Sources } from './sources.ts'
 import { requireValidSyntax } from './change.ts'
 import { placesOf } from '../../../sources/where.ts'
+import { currentTape } from '../../../tape.ts'
 
 type Trial = CommandInspection<GenericTarget>['see']
 
@@ -126,5 +127,7 @@ const shownLines = 40
 function withOutput(summary: string, output = ''): string {
   const lines = output === '' ? [] : output.split('\n')
   const more = lines.length > shownLines ? [`and ${lines.length - shownLines} more lines`] : []
+  // A saved check has all that is printed.
+  if (currentTape()) return summary
   return [summary, ...lines.slice(0, shownLines).map(line => `| ${line.slice(0, 200)}`), ...more].join('\n')
 }

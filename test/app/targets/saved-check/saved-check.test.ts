@@ -28,12 +28,20 @@ async function startLab() {
     requests += 1
     response.setHeader('set-cookie', 'id=planted-4711-cookie; HttpOnly')
     response.setHeader('x-debug', `planted-4711-cookie ${request.headers.authorization}`)
-    return response.end(JSON.stringify({ peer: 'online', link: 'down', api_token: 'planted-4711-token' }))
+    return response.end(
+      JSON.stringify({
+        peer: 'online',
+        link: 'down',
+        pin2: 'unjudged',
+        serial: 90817263,
+        api_token: 'planted-4711-token',
+      }),
+    )
   })
   const url = `http://127.0.0.1:${await portOf(site)}/`
   const servers = await Promise.all(
     ['active', 'standby'].map(async (own, index) => {
-      const shown = `Role: ${own}\r\nMode: ${own}\r\nPre-shared key: planted-4711-psk\r\n`
+      const shown = `Role: ${own}\r\nMode: ${own}\r\nPre-shared key: planted-4711-psk\r\nKennwort: unjudged\r\n`
       const console = { greeting: 'gw> ', answer: (line: string) => `${line === 'show ha' ? shown : ''}gw> ` }
       const server = await startSshServer({ host: `127.0.0.${index + 2}`, password: 'planted-4711-login', console })
       onTestFinished(async () => server[Symbol.asyncDispose]())
@@ -76,6 +84,13 @@ test('a replay prints the same without the cluster and its secrets, which the fi
     expect([replayed.code, sorted(replayed.stdout)]).toEqual([0, sorted(live.stdout)])
   }
   expect(contacts()).toBe(before)
+})
+
+test('values that no source selects are not saved', async () => {
+  const { saved, write } = await startLab()
+  await check(write(), '--save', saved)
+  expect(readFileSync(saved, 'utf8')).toMatch(/"Kennwort: x+\w"/)
+  expect(readFileSync(saved, 'utf8')).not.toMatch(/unjudged|90817263/)
 })
 
 test('a failed check is saved and fails again, until the target file is repaired', async () => {

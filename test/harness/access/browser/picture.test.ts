@@ -1,4 +1,4 @@
-// A screenshot is kept whole, and is printed cropped to the judged lines and their headings.
+// A screenshot is kept whole, and reports get only the judged lines and their headings.
 import { afterAll, describe, expect, test } from 'vitest'
 import { findBrowser, KeptBrowser } from '../../../../harness/access/browser/browser.ts'
 import { pictureOf } from '../../../../harness/access/browser/picture.ts'
@@ -11,11 +11,16 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   afterAll(() => browser.close())
 
   /** The evidence, and the ids of the elements that lie wholly in a crop. */
-  async function printed(body: string, line: string, outcome: Outcome): Promise<Evidence & { ids: string[] }> {
+  async function printed(
+    body: string,
+    line: string,
+    outcome: Outcome,
+    isWhole = false,
+  ): Promise<Evidence & { ids: string[] }> {
     await using page = await (await browser.launched()).newPage()
     await page.setContent(`<!doctype html>${body}`)
     await page.evaluate(() => scrollTo(0, 300))
-    const note = { title: 'page', text: () => line, isJudged: (one: string) => one === line }
+    const note = { title: 'page', isWhole, text: () => line, isJudged: (one: string) => one === line }
     const folder = new EvidenceFolder(temporaryFolder(), 'case')
     const [, kept] = await folder.keepNotes(1, 'step', [{ ...note, picture: () => pictureOf(page) }], outcome)
     await page.evaluate(() => scrollTo(0, 0))
@@ -37,17 +42,27 @@ describe.skipIf(!findBrowser())('with a browser', () => {
 
   test.for<[string, string, Outcome, string[]]>([
     ['only the judged line', short, 'pass', ['Active']],
-    ['all of a page that failed', short, 'fail', ['menu', 'error', 'Active']],
-    ['the content if the line is gone', short.replaceAll('Active', 'Down'), 'pass', ['error', 'Down']],
+    ['no more of a page that failed', short, 'fail', ['Active']],
+    [
+      'no neighbour',
+      '<b id=Kennwort>Kennwort</b><br><b id=Active>Active</b><br><b id=below>below</b>',
+      'pass',
+      ['Active'],
+    ],
+    ['nothing if the line is gone', short.replaceAll('Active', 'Down'), 'pass', []],
     ['a line in a frame', `${text('a')}<iframe width=600 height=900 srcdoc='${short}'></iframe>`, 'pass', ['Active']],
     [
-      'the content if the line is scrolled out of its list',
+      'nothing if the line is scrolled out of its list',
       `${text('a')}<div style="height:50px;overflow:auto">${text('Active')}</div>`,
       'pass',
-      ['a'],
+      [],
     ],
   ])('it prints %s', async ([, body, outcome, ids]) => {
     expect((await printed(body, 'Active', outcome)).ids).toEqual(ids)
+  })
+
+  test('it prints the content of a page that was judged as a whole', async () => {
+    expect((await printed(short, 'no single line', 'pass', true)).ids).toEqual(['error', 'Active'])
   })
 
   test('a row far down has its title and column headings, and its cells have no secret', async () => {
