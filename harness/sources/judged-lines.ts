@@ -54,18 +54,31 @@ export function judgedOutput(
     if (ofValues.has(line.trim())) ofValues.add(safeLines[index]?.trim() ?? '')
   const lines = all.filter(line => decisive.has(line) || ofValues.has(line.trim())).map(line => line.trim())
   const judged = new Set(lines)
+  const marked = new Set([...judged, ...namedHeadings(check, all, judged)])
   const absent = (check.absent ?? []).map(words => `no ${quoted(redacted(filledIn(words, place)))}`)
   const shown = [...(judged.size > 0 ? [quotedLines([...judged])] : []), ...absent]
   const printed = all.length === 1 && (!check.page || check.module) ? `: ${quoted(all.join(' '))}` : ''
   return {
     said: exact?.said ?? (shown.length > 0 ? `showed ${listed(shown)}` : `succeeded${printed}`),
-    isJudged: line => judged.has(line.trim()),
+    isJudged: line => marked.has(line.trim()),
     text() {
       const kept = asEvidence(whole)
       const cut = lines.filter(line => !kept.includes(line)).slice(0, most.rescued)
       return cut.length > 0 ? `${kept}\n\nFrom the part that is left out:\n${asEvidence(cut.join('\n'))}` : kept
     },
   }
+}
+
+/** The line with the heading that the source names, if a row follows it. Any other first line may be a row with a secret. */
+export function namedHeadings({ cell }: NamedCheck, lines: string[], rows: ReadonlySet<string>): string[] {
+  const column = cell?.column
+  if (column === undefined || /^\d+$/.test(column)) return []
+  let heading: string[] = []
+  return lines.flatMap(line => {
+    if (rows.has(line.trim())) return heading
+    if (heading.length === 0 && hasWords(line.toLowerCase(), column.toLowerCase())) heading = [line.trim()]
+    return []
+  })
 }
 
 export function quotedLines(lines: string[]): string {

@@ -84,15 +84,12 @@ test('hostile text everywhere: no element but our own, and a policy that lets on
 test('a transcript of megabytes is cut, says so, and links to the full file', () => {
   const path = folder()
   writeFileSync(join(path, 'evidence', 'long log.txt'), `begin ${'x'.repeat(5_000_000)} end`)
-  const exhibit = new Exhibits(path).read({ title: 'log', path: 'evidence/long log.txt', contentType: 'text/plain' })
+  const log = { title: 'log', path: 'evidence/long log.txt', contentType: 'text/plain', isJudgedWhole: true } as const
+  const exhibit = new Exhibits(path).read(log)
   expect(exhibit).toMatchObject({ kind: 'text', leftOutBytes: 4_980_010 })
   const events = [
     ...begin,
-    ...steps('pass').map(event =>
-      event.type === 'step' && event.outcome
-        ? { ...event, evidence: [{ title: 'log', path: 'evidence/long log.txt', contentType: 'text/plain' }] }
-        : event,
-    ),
+    ...steps('pass').map(event => (event.type === 'step' && event.outcome ? { ...event, evidence: [log] } : event)),
     ended,
   ]
   const page = htmlReport(report(events, 'pass'), new Exhibits(path))

@@ -24,11 +24,8 @@ function exhibitOf(content: string | Buffer, evidence: Partial<Evidence>): Retur
 test.for<[string, number, string[]]>([
   ['Kennwort:  geheim\nState:     idle\nMode:      auto', 2, ['  2  State:     idle']],
   ['Local:\n  Kennwort: geheim\n  State: idle', 3, ['  1  Local:', '  3    State: idle']],
-  [
-    'Host  Gruppe  State\nlab   geheim  down\nnms   -       up',
-    3,
-    ['  1  Host  Gruppe  State', '  3  nms   -       up'],
-  ],
+  ['Host  State\n----  -----\nlab   down\nnms   up', 4, ['  1  Host  State', '  4  nms   up']],
+  ['admin  geheim  rw\nguest  -       ro', 2, ['  2  guest  -       ro']],
 ])('of %j, line %i comes only with its headings', ([text, line, shown]) => {
   const exhibit = exhibitOf(text, { judgedLines: [line] })
   expect(exhibit.kind === 'lines' && exhibit.lines.map(sayLine)).toEqual(shown)
@@ -52,13 +49,16 @@ test.for<NamedCheck>([
   expect([`${problem} ${said}`.includes('geheim'), isJudged?.('Kennwort: geheim')]).toEqual([false, false])
 })
 
-test('a judged row is marked although one of its cells is masked', () => {
+test('a judged row is marked with its named heading, although one of its cells is masked', () => {
   const source = { cell: { row: 'nms', column: 'State' }, equals: 'up' }
   const table = (secret: string): string => `Host  State  Community\nnms   up     ${secret}\nlab   down   ${secret}`
   const output = { text: table('geheim'), masked: table('…') }
   const { exact } = judge(source, output, { place: {}, target: memoryTarget })
   const { isJudged } = judgedOutput(source, output, { place: {}, redacted: String, exact })
-  expect(output.masked.split('\n').filter(line => isJudged?.(line))).toEqual(['nms   up     …'])
+  expect(output.masked.split('\n').filter(line => isJudged?.(line))).toEqual([
+    'Host  State  Community',
+    'nms   up     …',
+  ])
 })
 
 test('report.html, JUnit and Allure have the judged line, and none around it', async () => {

@@ -3,10 +3,10 @@
 // Labels and headings stay, so that the output still parses. A word gets the same stand-in everywhere, of its own width,
 // so that columns keep their places and equal copies stay equal.
 import { textsIn } from '../../../harness/access/secrets.ts'
-import { judgedOutput } from '../../../harness/sources/judged-lines.ts'
+import { judgedOutput, namedHeadings } from '../../../harness/sources/judged-lines.ts'
 import type { JudgedRead } from '../../../harness/tape.ts'
 import { displayed, escapeSequence } from '../../../harness/text/displayed-text.ts'
-import { textLayout } from '../../../harness/values/text/layout.ts'
+import { tablesByNumber, textLayout } from '../../../harness/values/text/layout.ts'
 import { widthOf } from '../../../harness/values/text/lines.ts'
 import { redacted } from '../../../reports/redact.ts'
 
@@ -41,22 +41,23 @@ export class UnjudgedWords {
 }
 
 function judgedIn({ source, place, result: { output, exact } }: JudgedRead): unknown {
-  const { tables, fields } = output.layout ?? textLayout(output.text)
-  const labelled = new Set(fields.flatMap(({ lines }) => lines))
-  // In a list of labels and values, the first line only looks like headings.
-  const headed = tables.filter(({ rows }) => output.layout ?? !rows.every(({ lines }) => labelled.has(lines[0] ?? '')))
+  const { tables, fields } = output.layout ?? {
+    tables: tablesByNumber(output.text),
+    fields: textLayout(output.text).fields,
+  }
+  const lines = displayed(output.text).split('\n')
+  const rows = new Set(exact?.values.flatMap(value => value.lines ?? []).map(line => line.trim()))
   const { isJudged } = judgedOutput(source, output, {
     place,
     redacted: String,
     exact: exact && { ...exact, values: [] },
   })
   return [
-    headed.map(({ titles, columns }) => [titles, columns]),
-    fields.map(({ label, under }) => [label, under]),
+    tables.map(({ columns }) => columns),
+    fields.map(({ label }) => label),
     exact?.values.map(({ place, text, whole }) => [place, text, whole]),
-    displayed(output.text)
-      .split('\n')
-      .filter(line => isJudged?.(line)),
+    namedHeadings(source, lines, rows),
+    lines.filter(line => isJudged?.(line)),
   ]
 }
 
@@ -66,7 +67,8 @@ function wordsIn(data: unknown): Set<string> {
   return words
 }
 
-const word = String.raw`(?<word>[\p{L}\p{M}\d]{3,})`
+/** Chinese has no spaces between its words. */
+const word = String.raw`(?<word>\p{sc=Han}|(?:(?!\p{sc=Han})[\p{L}\p{M}\d]){3,})`
 /** Escapes, entities, and the keys and literals of JSON. */
 const syntax = String.raw`${escapeSequence}|\\u[\da-fA-F]{4}|\\[bfnrt]|&#?\w+;|"[^"\n]{0,99}"(?=:)|\b(?:true|false|null|\d+[eE]\d*)\b`
 const inText = new RegExp(`${syntax}|${word}`, 'gu')

@@ -1,23 +1,28 @@
 // Finds the lines that give some lines of an output their meaning: the headings of their columns and sections.
-import { textLayout } from './layout.ts'
+//
+// A line that only looks like a heading may have a secret, so only sure ones count.
+import { tablesByNumber, textLayout } from './layout.ts'
 import { tidy } from './lines.ts'
 
 /** Takes and gives positions in `lines`. */
 export function headingsAbove(lines: string[], places: number[]): number[] {
-  const { tables, fields } = textLayout(lines.join('\n'))
+  const text = lines.join('\n')
+  const [tables, { fields }] = [tablesByNumber(text), textLayout(text)]
   const tidied = lines.map(tidy)
+  const withValue = new Set(fields.flatMap(field => (field.value.text === '' ? [] : field.lines.map(tidy))))
+  const indent = (place: number): number => lines[place]?.search(/\S/) ?? 0
   return places.flatMap(place => {
     const shows = (part: { lines: string[] }): boolean => part.lines.some(line => tidy(line) === tidied[place])
     const above = tidied.slice(0, place)
-    const own = fields.filter(shows)
-    const sections = own
+    const sections = fields
+      .filter(shows)
       .flatMap(({ under }) => under)
-      .map(name => above.findLastIndex(line => bare(line) === bare(name)))
-    // In a list of labels and values, the first line only looks like headings.
+      .map(name => above.findLastIndex(line => bare(line) === bare(name) && !withValue.has(line)))
+      .filter(found => indent(found) < indent(place) || /[:\]]$/.test(above[found] ?? ''))
     const columns = tables
-      .filter(({ rows }) => own.length === 0 && rows.some(shows))
+      .filter(({ rows }) => rows.some(shows))
       .map(table => table.columns.flatMap(names => names.slice(-1)))
-      .filter(names => names.length > 1)
+      .filter(names => names.some(Boolean))
       .map(names => above.findLastIndex(line => names.every(name => line.includes(name))))
     return [...sections, ...columns].filter(found => found >= 0)
   })

@@ -206,7 +206,7 @@ test.for([
 })
 
 test('what a page has masked is not quoted', () => {
-  const page = { text: 'SNMP\ntulip801', masked: 'SNMP\n…', layout: { tables: [], fields: [] } }
+  const page = { text: 'SNMP tulip801', masked: 'SNMP …', layout: { tables: [], fields: [] } }
   expect(said(`field: Role, equals: a`, page)).toBe('unknown: showed no field "Role", but "SNMP …"')
 })
 

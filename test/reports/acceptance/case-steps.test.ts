@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { linesIn, type Block } from '../../../reports/acceptance/blocks.ts'
 import { caseSteps } from '../../../reports/acceptance/case-steps.ts'
 import { caseRecord } from '../../../reports/acceptance/cases.ts'
-import { printedPicture } from '../../../reports/acceptance/printed-picture.ts'
 import { wordsOf } from '../../../reports/acceptance/report.ts'
 import { observedOf } from '../../../reports/acceptance/step-words.ts'
 import { Translator } from '../../../reports/language/translator.ts'
@@ -11,7 +10,6 @@ import type { CaseResults } from '../../../reports/test-plan/results.ts'
 import { withoutAttempt } from '../../../reports/test-plan/steps.ts'
 import { glossary } from '../literal.ts'
 import { judgedLine, recordPlanRun, resultsIn, type LiteralCase } from '../test-plan/literal.ts'
-import { onePixel } from './picture.ts'
 
 const words = wordsOf(new Translator('en', glossary))
 
@@ -77,11 +75,3 @@ test('each quoted line has its own line, with its cells apart', () => {
   }
   expect(observedOf(step, words)).toEqual(['a showed', '"Peer 1 | Up",', '"Normal";', 'b showed "Down"'])
 })
-
-test.for([undefined, [{ x: 0, y: 0, width: 9, height: 9 }], [{ x: 5, y: 5, width: 9, height: 9 }]])(
-  'the crops %j stay inside the picture',
-  crops => {
-    const dataUri = `data:image/png;base64,${onePixel.toString('base64')}`
-    expect(printedPicture({ dataUri, crops })?.parts).toEqual([{ x: 0, y: 0, width: 1, height: 1 }])
-  },
-)

@@ -21,7 +21,7 @@ import { untilEnd } from '../../../until-end.ts'
 
 const target = readTargetText(
   Buffer.from(
-    `{ name: lab, system: generic, nodes: [{ container: server-a }, { container: server-b }], endpoints: { web: 'http://NODE/' } }`,
+    `{ name: lab, system: generic, nodes: [{ container: server-a }, { container: server-b }], endpoints: { web: { url: 'http://NODE/', expect: ready } } }`,
   ),
   'lab.yaml',
 )

@@ -9,15 +9,16 @@ const judging = { place: {}, target: memoryTarget }
 
 test.for<[NamedCheck, string, string]>([
   [
-    { field: 'State', equals: 'idle' },
+    { field: ['State'], equals: 'idle' },
     'Kennwort: geheim\nState: idle\nwpa passphrase correct horse',
     'Kennwort: xxxxx1\nState: idle\nxx2 xxxxxxxxx3 xxxxxx4 xxxx5',
   ],
   [
     { cell: { row: 'nms', column: 'State' }, equals: 'ready' },
     'Host  Gruppe  State\nnms   geheim  ready\nlab   geheim  down',
-    'Host  Gruppe  State\nnms   xxxxx1  ready\nxx2   xxxxx1  xxx3',
+    'Host  Gruppe  State\nnms   xxxxx1  ready\nlab   xxxxx1  xxx2',
   ],
+  [{ field: ['State'], equals: 'idle' }, 'Kennwort  geheim\nState     idle', 'Kennwort  xxxxx1\nState     idle'],
   [
     { json: '$.lag', number: ['< 500'] },
     '{"lag":250,"pin2":4711,"note":"a\\ngeheim","set":true}',

@@ -235,10 +235,10 @@ test.for([
   expect(await ended(t.check(source, { on: 'n1' }))).toMatch(new RegExp(`^${outcome}`))
 })
 
-test('the evidence that a text is absent is every line', async () => {
+test('the evidence that a text is absent is the whole output, of which reports get no line', async () => {
   const { t, last } = lab()
   await t.check({ command: 'seq 2', absent: 'OFFLINE' }, { on: 'n1' })
-  expect(last()?.evidence?.[0]?.judgedLines).toHaveLength(2)
+  expect(last()?.evidence?.map(({ judgedLines }) => judgedLines)).toEqual([undefined])
 })
 
 test.for([
