@@ -11,6 +11,8 @@ import { expectsText } from '../source.ts'
 import { cutNumberIn } from './cut-numbers.ts'
 import { contradictionOf } from './contradictions.ts'
 import { filledIn } from './placeholders.ts'
+import { saySkipped } from '../values/selection.ts'
+import { unmatchedLabel } from '../values/unmatched-label.ts'
 import { hasWords } from '../text/words.ts'
 
 /** Why the output proves nothing although it is as expected. It completes the sentence `node-1 …`. */
@@ -22,7 +24,9 @@ export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judgi
     return 'has a login page that passes too: log in, and set `expect` to a text that appears only after the login'
   for (const { holds } of comparisonsIn(source, output, judging))
     if (typeof holds === 'object') return `showed ${sayShown(shown)}, but ${holds.unclear}`
-  const doubt = isAction ? undefined : (whyCut(source, output, judging) ?? whyContradicted(source, output, judging))
+  const doubt = isAction
+    ? undefined
+    : (whyPartlyExtracted(source, output, judging) ?? whyContradicted(source, output, judging))
   if (doubt !== undefined) return doubt
   // Any text of a console may be an error message. What an action has done is proven separately.
   if (lacksExitCode && !expectsText(source) && !isAction && !isValue && !isBesideExactRead) return provesNothing(shown)
@@ -44,13 +48,16 @@ export function provesNothing(shown: string): string {
   return `showed ${sayShown(shown)}, which proves nothing without \`expect\``
 }
 
-function whyCut(source: NamedCheck, { text }: Output, judging: Judging): string | undefined {
+function whyPartlyExtracted(source: NamedCheck, { text }: Output, judging: Judging): string | undefined {
   const { extract, expect, number } = source
   const { place, isValue } = judging
   if (extract === undefined || !(number ?? expect ?? isValue)) return undefined
   const rules = (number ?? []).map(rule => filledIn(rule, place))
-  const cut = cutNumberIn(selected(text, source, { place }), extract, rules)
-  return cut && `showed ${quoted(cut)}, of which \`extract\` takes only a part: take all of it, as with (\\S+)`
+  const lines = selected(text, source, { place })
+  const cut = cutNumberIn(lines, extract, rules)
+  if (cut) return `showed ${quoted(cut)}, of which \`extract\` takes only a part: take all of it, as with (\\S+)`
+  const skipped = isValue ? undefined : unmatchedLabel(lines, extract)
+  return skipped && saySkipped(skipped)
 }
 
 /** A degraded primary is still a primary. */

@@ -75,7 +75,7 @@ function whyUnsure(
     return `${said}, which proves nothing without \`equals\``
   if (loginPage === text && !isAffirmed) return `showed a login page, and ${said}`
   // A named value shows that its part of the page has loaded, but not that a list has no more.
-  const isNamed = (field !== undefined || typeof cell?.row === 'string') && count === undefined
+  const isNamed = (field ? values.length === 1 : typeof cell?.row === 'string') && count === undefined
   if (incomplete !== undefined && !(answer ? isNamed : serverError && !judging.isRole))
     return `${incomplete}, and ${said}`
   if (!isAffirmed && isUndecodable(values.length > 0 ? values.map(value => value.text).join('') : text))

@@ -18,7 +18,7 @@ export class Members {
 
   /** Give it only answers from a time without an active fault, and the number of `faults` so far. */
   remember(source: NamedCheck, answers: Answer[], faults: number): void {
-    if (!hasComparison(source) || !answers.every(({ answer }) => answer)) return
+    if (!judgesEachValue(source) || !answers.every(({ answer }) => answer)) return
     const reference = this.#references.getOrInsert(keyOf(source), { faults, members: new Map() })
     if (reference.faults === faults) for (const one of answers) reference.members.set(one.where, membersIn(source, one))
   }
@@ -43,6 +43,10 @@ export class Members {
       return { ...one, answer: onlyExcludes(source) ? null : false, problem }
     })
   }
+}
+
+export function judgesEachValue(source: NamedCheck): boolean {
+  return hasComparison(source) || (source.extract !== undefined && source.expect !== undefined)
 }
 
 function keyOf({ on: _on, when: _when, count: _count, timeout: _timeout, ...read }: NamedCheck): string {

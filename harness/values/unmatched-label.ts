@@ -12,7 +12,7 @@ export function unmatchedLabel(text: string, extract: string): Skipped | undefin
     while (match && match.index + match[0].length <= index) match = matches.next().value
     if (match && match.index < index + words.length) continue
     const said = `showed "${shortened(words)}" without a value that \`extract\` matches`
-    return { said, advice: '`ignore` that line, or add `count`' }
+    return { said, advice: '`ignore` that line' }
   }
   return undefined
 }

@@ -164,6 +164,7 @@ test.for([
   [`field: Error, equals: none`, { text: 'Error: none', complaint: 'Error: none', failure: 'printed an error' }, yes],
   [`field: Role, equals: a`, { text: 'Role: a\nError: stale', complaint: 'Error: stale', failure: 'x' }, unknown],
   [`field: Role, equals: a`, { text: 'Role: a', incomplete: 'is still loading' }, yes],
+  [`field: Link, equals: up`, { text: 'Link: up\nLink: up', incomplete: 'is still loading' }, unknown],
   [`cell: { column: Admin }, equals: up`, { text: outputs.interfaces, incomplete: 'is still loading' }, unknown],
 ])('%s on %j gives %s', ([keys, output, answer]) => {
   expect(judged(keys, output).answer).toBe(answer)

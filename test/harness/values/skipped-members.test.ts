@@ -52,6 +52,7 @@ test.for([
   ],
   [`field: state, equals: up`, 's0:ip=a,state=up\ns1:ip=b,state=up', 's0:ip=a,state=up\ns1:connecting', '"s1"'],
   [`extract: 'Lag: (\\d+)', equals: 0`, 'Lag: 0\nLag: 0', 'Lag: 0\nLag:', '"Lag:"'],
+  [`extract: 'Lag: (\\d+)', number: at most 5`, 'Lag: 0\nLag: 1', 'Lag: 0\nLag: NaN', '"Lag:"'],
   [`extract: '(\\d+) ms behind', equals: 0`, '0 ms behind', '0 ms behind\nNaN ms behind', '"ms behind"'],
   [`metric: 'up{job="db"}', equals: 1`, 'up{job="db"} 1\nup{job="x"} 0', 'up{job="db"} 1\nup{job="DB"} 0', 'DB'],
 ])('%s holds on %j, and is unknown on %j', ([keys, healthy, broken, name]) => {

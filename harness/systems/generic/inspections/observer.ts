@@ -19,9 +19,8 @@ import { confirmed, finalAfter } from '../../../sources/confirmed.ts'
 import { ItemWatch } from './item-watch.ts'
 import type { Moment, NamedCheck, Source } from '../../../sources/keys.ts'
 import { answersAt, lookAtCheck, placesFor } from './named-check.ts'
-import { Members } from '../../../sources/members.ts'
+import { judgesEachValue, Members } from '../../../sources/members.ts'
 import type { Answer } from '../../../sources/note.ts'
-import { hasComparison } from '../../../values/exact-read.ts'
 import { readLimitS } from '../../../sources/output.ts'
 import { isOnEachNode, momentsOf } from '../../../sources/placeholders.ts'
 import { situationAt } from './situation.ts'
@@ -53,7 +52,7 @@ export class Inspector implements Observer {
     await this.#inspect('before', reach)
     // In turn, because pages share one browser.
     for (const [name, check] of this.#checksAt('after'))
-      if (hasComparison(check) && check.count === undefined && !momentsOf(check).includes('before'))
+      if (judgesEachValue(check) && check.count === undefined && !momentsOf(check).includes('before'))
         await this.#rememberMembers(name, check, reach).catch(() => undefined)
   }
 
