@@ -63,8 +63,7 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
             `there were only ${sayMs(lengthMs)} of load without a fault or an outage, too little to measure its rate`,
           ),
         )
-      // Each steady period may end just before an acknowledgement.
-      else if (count + steady.length < (limit.limit * lengthMs) / 1000)
+      else if (rate < limit.limit)
         missing.push(gap('write-rate', `expected a rate of at least ${limit.said}; ${observed}`))
       for (const fault of faults) {
         const justBefore = fault.began - steadyMs
