@@ -9,15 +9,9 @@ import { faultsOf } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import { readConnected } from './answers.ts'
 import { onsetOf } from './in-flight.ts'
-import { blockedPings, lateDuringAudits, noMajority, presenterPause, slowStop } from '../tolerances/outages.ts'
+import { blockedPings, lateDuringAudits, noMajority, presenterPause } from '../tolerances/outages.ts'
 import { longestOfEach, observedOutagesOf, type Observer } from './observed-outages.ts'
-import {
-  isSlowedByAudits,
-  probeInterruptionsOf,
-  withoutPauses,
-  withoutSlowStops,
-  type ProbeInterruption,
-} from './interruptions.ts'
+import { isSlowedByAudits, probeInterruptionsOf, withoutPauses, type ProbeInterruption } from './interruptions.ts'
 import {
   firstFault,
   pingProbes,
@@ -101,10 +95,8 @@ export function analyzeEndpoints(
           tolerated.add(lateDuringAudits)
           return []
         }
-        const unpaused = withoutPauses(view, interruption)
-        if (unpaused !== interruption) tolerated.add(presenterPause)
-        const counted = withoutSlowStops(view, unpaused)
-        if (counted !== unpaused) tolerated.add(slowStop)
+        const counted = withoutPauses(view, interruption)
+        if (counted !== interruption) tolerated.add(presenterPause)
         const countedFrom = exclusions.find(({ to }) => to === interruption.after)?.until
         return [countedFrom === undefined ? counted : { ...counted, countedFrom }]
       })

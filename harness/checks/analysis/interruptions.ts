@@ -3,7 +3,6 @@ import type { ScenarioView } from '../../check.ts'
 import { repeats } from '../../workload/repeats.ts'
 import { evidenceOf, memoized, type ProbeReading } from './evidence.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
-import { extraStopMs } from '../tolerances/slow-stops.ts'
 import type { EndpointProbe } from './endpoint-probes.ts'
 import { countBelow } from './sorted.ts'
 import { mergeWindows, observationWindowOf, type TimeWindow } from './windows.ts'
@@ -56,16 +55,7 @@ export function isSlowedByAudits(view: ScenarioView, { answered, failed }: Probe
 }
 
 export function withoutPauses(view: ScenarioView, interruption: ProbeInterruption): ProbeInterruption {
-  return shortened(interruption, window => pausedMs(view, window))
-}
-
-export function withoutSlowStops(view: ScenarioView, interruption: ProbeInterruption): ProbeInterruption {
-  // A gap in the samples stays missing evidence.
-  return interruption.failed ? shortened(interruption, window => extraStopMs(view, window)) : interruption
-}
-
-function shortened(interruption: ProbeInterruption, excusedIn: (window: TimeWindow) => number): ProbeInterruption {
-  const excusedMs = excusedIn({ from: interruption.failed?.first ?? interruption.after, to: interruption.before })
+  const excusedMs = pausedMs(view, { from: interruption.failed?.first ?? interruption.after, to: interruption.before })
   if (excusedMs === 0) return interruption
   const less = (ms: number): number => Math.max(0, ms - excusedMs)
   const { ms, provenMs, mostMs } = interruption

@@ -6,13 +6,12 @@ import { fromTo } from './format.ts'
 import { sayMs } from '../../time/duration.ts'
 import { attemptsOf, loadOf, pauseMs, type Operation } from './ledger.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
-import { extraStopMs } from '../tolerances/slow-stops.ts'
 import { settlesMs } from '../tolerances/outages.ts'
 import { mergeWindows, without, type TimeWindow } from './windows.ts'
 
 /** The time between two acknowledgements, or between one and an end of the load. */
 export interface Stall extends TimeWindow {
-  /** without a presenter's pauses, a stop's extra time and `untriedMs` */
+  /** without a presenter's pauses and `untriedMs` */
   ms: number
   /** how long no client tried to write, as on a busy test host */
   untriedMs?: number
@@ -74,10 +73,9 @@ function stallsIn(
     .flatMap(gap => without(gap, closed))
     .map(stall => {
       const untriedMs = without(stall, tried).reduce((sum, { from, to }) => sum + to - from, 0)
-      const stoppingMs = Math.min(extraStopMs(view, stall), stall.to - stall.from - untriedMs)
       return {
         ...stall,
-        ms: stall.to - stall.from - untriedMs - pausedMs(view, stall) - stoppingMs,
+        ms: stall.to - stall.from - untriedMs - pausedMs(view, stall),
         untriedMs,
         afterClosed: closed.some(({ to }) => to === stall.from),
       }

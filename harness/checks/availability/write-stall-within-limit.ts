@@ -14,15 +14,7 @@ import { conclude, finding, type Finding, type Findings } from '../analysis/find
 import { attemptsOf, pauseMs } from '../analysis/ledger.ts'
 import { spentOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
-import {
-  briefFault,
-  faultedNode,
-  noMajority,
-  plannedOutage,
-  presenterPause,
-  settlesMs,
-  slowStop,
-} from '../tolerances/outages.ts'
+import { briefFault, faultedNode, noMajority, plannedOutage, presenterPause, settlesMs } from '../tolerances/outages.ts'
 import { atTime, limitOf, fromTo, missingLimit, describeAgainstLimit } from '../analysis/format.ts'
 import { partialOutagesIn, withUnresolved, writeOutagesOf, type OutageCheck } from '../analysis/unresolved-outages.ts'
 import { mergeWindows, observationWindowOf, type TimeWindow } from '../analysis/windows.ts'
@@ -31,7 +23,6 @@ import type { Writes } from '../../presentation.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
-import { extraStopMs } from '../tolerances/slow-stops.ts'
 import { plannedOutagesOf } from '../tolerances/planned-outages.ts'
 
 export interface StallFacts {
@@ -72,7 +63,7 @@ export function writeStallWithinLimit(facts: StallFacts): OutageCheck {
     statement,
     bounds: ['writeStallMs'],
     needs: ['workload'],
-    tolerances: [briefFault, faultedNode, lostBackend, noMajority, plannedOutage, presenterPause, slowStop],
+    tolerances: [briefFault, faultedNode, lostBackend, noMajority, plannedOutage, presenterPause],
     applies: view => limitOf(view, 'writeStallMs') !== undefined && attemptsOf(view, writes).length > 0,
     outagesIn,
     judge(view) {
@@ -139,7 +130,6 @@ function leftOutOf(
     closed.some(endsInStall) && noMajority,
     plannedOutagesOf(view).some(endsInStall) && plannedOutage,
     stalls.some(stall => pausedMs(view, stall) > 0) && presenterPause,
-    stalls.some(stall => stall.to - stall.from > settlesMs && extraStopMs(view, stall) > 0) && slowStop,
   ]
 }
 

@@ -83,25 +83,10 @@ export const presenterPause: Tolerance = {
   reason: 'The fault stayed in force only because of the pause.',
 }
 
-export const slowStop: Tolerance = {
-  name: 'slow-stop',
-  allows:
-    'the time beyond 10 s that a container without `stop_grace_period` takes to stop, if an outage spans all of it',
-  reason: '`docker stop` would have killed it by then. Haywire waits longer, so that a clean shutdown is tested.',
-}
-
 export const blockedPings: Tolerance = {
   name: 'blocked-pings',
   allows: 'pings that get no answer, if none got one before the first fault either',
   reason: 'Many networks drop pings. Connections and requests are judged as usual.',
 }
 
-export const outageTolerances = [
-  noMajority,
-  plannedOutage,
-  faultedNode,
-  lateDuringAudits,
-  presenterPause,
-  slowStop,
-  blockedPings,
-]
+export const outageTolerances = [noMajority, plannedOutage, faultedNode, lateDuringAudits, presenterPause, blockedPings]

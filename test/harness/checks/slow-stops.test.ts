@@ -1,10 +1,10 @@
 // A stop is requested at 10 s, and ends in a kill at 50 s. The engine's default would have killed it at 20 s.
 import { expect, test } from 'vitest'
-import { caveatsOf } from '../../../../app/run/caveats.ts'
-import type { StopEnding } from '../../../../harness/history/schema/fault.ts'
-import { storedId } from '../../../../harness/history/stored-ids.ts'
-import { judgeScenario } from '../../../../harness/systems/checks.ts'
-import { viewOf } from '../served.ts'
+import { caveatsOf } from '../../../app/run/caveats.ts'
+import type { StopEnding } from '../../../harness/history/schema/fault.ts'
+import { storedId } from '../../../harness/history/stored-ids.ts'
+import { judgeScenario } from '../../../harness/systems/checks.ts'
+import { viewOf } from './served.ts'
 
 const killed: StopEnding = { of: 'container', waitedMs: 40_000, killed: 'timeout' }
 const extended = { ...killed, extraMs: 30_000 }
@@ -26,18 +26,12 @@ function viewWith(stop: StopEnding, from: number, to: number) {
 }
 
 test.for<[string, StopEnding, number, number, string]>([
-  ['within the limit without the extra time', extended, 10, 53, 'pass slow-stop'],
-  ['just beyond it', extended, 10, 57, 'fail slow-stop'],
-  ['that ends before the kill', extended, 10, 48, 'fail'],
-  ['that begins in the extra time', extended, 22, 53, 'fail'],
+  ['that spans the slow stop', extended, 10, 53, 'fail'],
   ['after the kill, within the limit', extended, 51, 64, 'pass'],
   ['after the kill, just beyond it', extended, 51, 68, 'fail'],
-  ["during a timeout that is the user's own", killed, 10, 53, 'fail'],
 ])('an outage %s', ([, stop, from, to, expected]) => {
   const checks = [storedId('check', 'outage-within-limit'), storedId('check', 'write-stall-within-limit')]
-  const outcomes = judgeScenario(viewWith(stop, from, to), checks).map(({ verdict, tolerances = [] }) =>
-    [verdict, ...tolerances.filter(name => name === 'slow-stop')].join(' '),
-  )
+  const outcomes = judgeScenario(viewWith(stop, from, to), checks).map(({ verdict }) => verdict)
   expect(outcomes).toEqual([expected, expected])
 })
 
