@@ -9,6 +9,6 @@ export async function fixedWaits(): Promise<Figure[]> {
   const schedule = new Schedule(described)
   let ms = 0
   for (const scenario of await chooseFor(['any'], { system, real: undefined }, {}))
-    ms += (await schedule.add(scenario)).fixedMs
-  return [{ name: 'fixed waits of `run any` on Pacemaker', samplesMs: [ms], ...against(28 * 60_000) }]
+    ms += (await schedule.of(scenario)).fixedMs
+  return [{ name: 'fixed waits of `run any` on Pacemaker', samplesMs: [ms], ...against(55 * 60_000) }]
 }

@@ -162,7 +162,7 @@ function lineOf({
   }
 }
 
-const untilFailover = ' after any failover (less if repeated), and until clients are served'
+const untilFailover = ' after any failover, and until clients are served'
 
 function detailsOf(step: PreviewStep, once: (command: string) => string): string[] {
   const { does, expected, byPerson, commands = [], proof = [], undo, forMs, timeoutMs, deadlineMs } = step

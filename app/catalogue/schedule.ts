@@ -1,7 +1,5 @@
 // Predicts, from dry runs, which holds and watches a run will have and how long it will take.
 import { isDeepStrictEqual } from 'node:util'
-import { stableMs } from '../../harness/checks/analysis/health.ts'
-import { isDownOrStopped } from '../../harness/checks/analysis/losses.ts'
 import { recordedName, effectOf, type Fault } from '../../harness/fault.ts'
 import type { Effect } from '../../harness/history/history.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
@@ -14,26 +12,12 @@ import { milliseconds } from '../../harness/time/duration.ts'
 import { checksOn } from './capabilities.ts'
 import { dryRun, refusedBy } from './dry-run.ts'
 import { recoveryWatchOf } from './recovery-watch.ts'
-import {
-  afterFailoverMs,
-  fullHoldMs,
-  hasOneRole,
-  HeldFaults,
-  removesPrimary,
-  takesNodeAway,
-  WatchedReturns,
-  type Harm,
-  type Return,
-} from './waits.ts'
+import { fullHoldMs, removesPrimary, takesNodeAway, type Harm } from './waits.ts'
 import { lengthOf, type Reaction, type TimelineEntry } from './timeline.ts'
 import { usualTimesOf } from './usual-times.ts'
 import { runAction } from '../../harness/scenario/source-steps.ts'
 
-export type PlannedEvent = DryRunEvent | { does: 'watch'; ms: number; repeated: boolean }
-
-export interface ScheduleOptions {
-  strict?: boolean | undefined
-}
+export type PlannedEvent = DryRunEvent | { does: 'watch'; ms: number }
 
 export interface ScheduledScenario {
   /** why it is skipped */
@@ -45,26 +29,18 @@ export interface ScheduledScenario {
   expectedMs: number
 }
 
-/**
- * Add the scenarios in the order of the run. It assumes that the role goes to each node in turn, and that only a lost
- * or stopped primary fails over, so that any other hold lasts its full length.
- */
+/** It assumes that only a lost or stopped primary fails over. */
 export class Schedule {
   readonly #target: Target
-  readonly #strict: boolean
-  readonly #watched = new WatchedReturns()
-  readonly #held = new HeldFaults()
   /** The first is the primary of every dry run. */
   readonly #nodes: string[]
-  #failovers = 0
 
-  constructor(target: Target, { strict = false }: ScheduleOptions = {}) {
+  constructor(target: Target) {
     this.#target = target
-    this.#strict = strict
     this.#nodes = dataNodesOf(target.nodes).map(({ name }) => name)
   }
 
-  async add(scenario: Scenario): Promise<ScheduledScenario> {
+  async of(scenario: Scenario): Promise<ScheduledScenario> {
     const refused = await refusedBy(this.#target, scenario)
     if (refused) return { refused, events: [], fixedMs: 0, expectedMs: 0 }
     const own: DryRunEvent[] = []
@@ -82,32 +58,12 @@ export class Schedule {
 
   #watchAfter(round: DryRunEvent[], next: DryRunEvent[] | undefined, scenario: Scenario): PlannedEvent[] {
     const plan = recoveryWatchOf(this.#target, scenario)
-    const healed = round.flatMap(event => (event.does === 'heal' ? event.fault : []))
-    const returns = this.#returnsFrom(healed)
-    if (returns.some(({ wasDemoted }) => wasDemoted)) this.#failovers += 1
     const sinceHeal = round.slice(round.findLastIndex(({ does }) => does === 'heal'))
     const hasSettled = sinceHeal.some(event => event.does === 'stage' && event.stage === 'settle')
     const isHurried = next?.[0]?.does === 'fault' && next[0].atOnce
     if (!plan || !round.some(({ does }) => does === 'fault')) return []
     if (next && (!plan.betweenFaults || !hasSettled || isHurried)) return []
-    const repeated = !this.#strict && this.#watched.cover(returns, plan.betweenFaults)
-    this.#watched.add(returns, plan.betweenFaults)
-    const leastMs = next ? 0 : stableMs
-    return [{ does: 'watch', repeated, ms: Math.min(milliseconds(plan.length), repeated ? leastMs : Infinity) }]
-  }
-
-  #returnsFrom(healed: Fault[]): Return[] {
-    const harms = healed.filter(fault => this.#effectOf(fault) !== 'unharmed')
-    return [...new Map(harms.map(fault => [fault.node, fault])).values()].map(fault => {
-      // A switchover always leaves the node that is primary by then.
-      const index = recordedName(fault) === 'switchover' ? 0 : this.#nodes.indexOf(fault.node)
-      return {
-        node: (index < 0 ? undefined : this.#nodes[(index + this.#failovers) % this.#nodes.length]) ?? fault.node,
-        fault: recordedName(fault),
-        effect: this.#effectOf(fault),
-        wasDemoted: index === 0 && this.#takesAway(fault),
-      }
-    })
+    return [{ does: 'watch', ms: milliseconds(plan.length) }]
   }
 
   #timelineOf(events: PlannedEvent[], scenario: Scenario): TimelineEntry[] {
@@ -127,12 +83,8 @@ export class Schedule {
           const isFirstHeal = events.slice(0, index).findLast(one => 'fault' in one)?.does === 'fault'
           return [...hold, ...(isFirstHeal ? readings : []), { is: 'action', reaction: this.#returnFrom(event.fault) }]
         }
-        case 'hold': {
-          const ms = milliseconds(event.length)
-          if (!event.until) return [{ is: 'wait', ms, from: 'action' }]
-          const endsEarly = this.#isRepeat(faults, ms) && this.#haltsPrimary(faults, scenario)
-          return [afterReaction(Math.min(ms, endsEarly ? afterFailoverMs : Infinity))]
-        }
+        case 'hold':
+          return [{ is: 'wait', ms: milliseconds(event.length), from: event.until ? 'reaction' : 'action' }]
         case 'watch':
           return [afterReaction(event.ms)]
         case 'expect':
@@ -157,24 +109,7 @@ export class Schedule {
 
   #beforeHealMs(faults: Fault[]): number {
     if (faults.some(({ hasStatedLength }) => hasStatedLength)) return 0
-    const lengthMs = fullHoldMs(this.#target)
-    const isWatched = this.#failsOver(faults) && removesPrimary(this.#harmsOf(faults))
-    return isWatched && !this.#isRepeat(faults, lengthMs) ? lengthMs : 0
-  }
-
-  /** Also notes that these faults have now been held. */
-  #isRepeat(faults: Fault[], lengthMs: number): boolean {
-    const isCovered = this.#held.cover(this.#harmsOf(faults), lengthMs)
-    this.#held.add(this.#harmsOf(faults), lengthMs)
-    return isCovered && !this.#strict
-  }
-
-  /** A partitioned primary keeps running, and may promote itself again, unless it is fenced. */
-  #haltsPrimary(faults: Fault[], scenario: Scenario): boolean {
-    const isHalted =
-      this.#harmsOf(faults).every(({ effect }) => isDownOrStopped(effect)) ||
-      checksOn(this.#target, scenario).includes('fenced-before-takeover')
-    return isHalted && hasOneRole(this.#target) && this.#failsOver(faults)
+    return this.#failsOver(faults) && removesPrimary(this.#harmsOf(faults)) ? fullHoldMs(this.#target) : 0
   }
 
   #failsOver(faults: Fault[]): boolean {
@@ -210,11 +145,11 @@ export class Schedule {
 }
 
 /** How long each scenario should take, in ms. One whose dry run throws reports that when it runs. */
-export async function expectedTimes(target: Target, all: Scenario[], options: ScheduleOptions): Promise<number[]> {
-  const schedule = new Schedule(target, options)
+export async function expectedTimes(target: Target, all: Scenario[]): Promise<number[]> {
+  const schedule = new Schedule(target)
   const times: number[] = []
   for (const one of all)
-    times.push((await schedule.add(one).catch(() => undefined))?.expectedMs ?? usualTimesOf(target).scenario)
+    times.push((await schedule.of(one).catch(() => undefined))?.expectedMs ?? usualTimesOf(target).scenario)
   return times
 }
 

@@ -88,7 +88,7 @@ export function runCommand(): Command {
         .conflicts('repeat'),
     )
     .option('--rerun <n>', rerunHelp, nonNegativeInteger, 0)
-    .option('--strict', `watch every recovery in full, and ${strictHelp}`)
+    .option('--strict', strictHelp)
     .option('--pause', 'wait for Enter before each fault and after each result, for live demos')
     .option('--keep', 'leave the twin running; skips scenarios that destroy it, unless you name them')
     .option('--hand-back', 'at the end, fail back to the original primary; skips scenarios that destroy the cluster')
@@ -230,11 +230,11 @@ async function printStanding(suite: ResumableSuite, { plan, json }: Options): Pr
 /** Says how much should fit. Throws ExitError 2 if nothing does. */
 async function budgetFor(
   parts: [Part, ...Part[]],
-  { budget: minutes, strict, workers }: Options,
+  { budget: minutes, workers }: Options,
   tookMs = new Map<string, number>(),
 ): Promise<Budget | undefined> {
   if (minutes === undefined) return undefined
-  const budget = await Budget.of(parts, { minutes, strict, tookMs })
+  const budget = await Budget.of(parts, { minutes, tookMs })
   say(`${budget.forecast(budget.ordered(parts))}${workers === 1 ? '' : ' on each worker'}`)
   return budget
 }

@@ -4,7 +4,7 @@ import type { RunContext } from '../../harness/run-context.ts'
 import { hasContainers, type Target } from '../../harness/target/target.ts'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { eventsOf } from '../catalogue/dry-run.ts'
-import { expectedTimes, type ScheduleOptions } from '../catalogue/schedule.ts'
+import { expectedTimes } from '../catalogue/schedule.ts'
 import { withTestPlan } from '../catalogue/test-plan/in-run.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { sayNoTime, waitsForOthers } from '../scenario/within-budget.ts'
@@ -19,7 +19,7 @@ const reportsShare = 0.03
 /** A scenario that was stopped needs more than it had, so no budget is spent on the same overrun again and again. */
 const margin = 1.2
 
-interface Asked extends ScheduleOptions {
+interface Asked {
   minutes: number
   /** by scenario, how long its longest earlier attempt took */
   tookMs: ReadonlyMap<string, number>
@@ -48,8 +48,7 @@ export class Budget {
     let closingMs = 0
     for (const part of parts)
       for (const scenario of part.scenarios) {
-        // Each by itself, because a scenario that would shorten its holds may be left out.
-        const [ms = 0] = await expectedTimes(targetOf(part), [scenario], asked)
+        const [ms = 0] = await expectedTimes(targetOf(part), [scenario])
         expectedMs[scenario.id] = ms && Math.max(ms, margin * (tookMs.get(scenario.id) ?? 0))
         allowedMs[scenario.id] = ms && (await allowedMsIn(targetOf(part), scenario))
         if (scenario.onlyWith) closingMs += ms

@@ -3,10 +3,10 @@ import type { Target } from '../../harness/target/target.ts'
 import { Progress, type Estimate } from '../../reports/terminal/progress.ts'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { needingPerson } from '../catalogue/needs-person.ts'
-import { expectedTimes, type ScheduleOptions } from '../catalogue/schedule.ts'
+import { expectedTimes } from '../catalogue/schedule.ts'
 import { startMsOf } from '../catalogue/usual-times.ts'
 
-interface Options extends ScheduleOptions {
+interface Options {
   /** otherwise the scenarios that need a person are skipped */
   attended: boolean
 }
@@ -25,7 +25,7 @@ export async function progressOf(
 }
 
 export async function estimatesOf(target: Target, scenarios: CatalogueEntry[], options: Options): Promise<Estimate[]> {
-  const times = await expectedTimes(target, scenarios, options)
+  const times = await expectedTimes(target, scenarios)
   const skipped = options.attended ? [] : await needingPerson(target, scenarios)
   return scenarios.map(({ id }, index) => ({ id, expectedMs: skipped.includes(id) ? 0 : (times[index] ?? 0) }))
 }

@@ -128,7 +128,7 @@ async function startObserving(begun: Begun): Promise<Running> {
   const packets = cleanup.use(await Packets.start({ access, run: context.run, signal }))
   const participants = scenario.byHand
     ? []
-    : participantsIn({ ...begun, snapshots: stateSnapshotsFor(scenario, session, live) })
+    : participantsIn({ ...begun, snapshots: stateSnapshotsFor(scenario, session) })
   const steps = cleanup.use(connectOwnSteps(story, session, { live, participants, timeoutMs: timing.timeoutMs }))
   await problems.attempt('running services', () => prepareRepair(scenario, session, signal))
   for (const { begins, start } of participants) await problems.attempt(begins, async () => start?.(signal))

@@ -3,7 +3,6 @@ import type { ScenarioView } from '../../harness/check.ts'
 import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
 import { ended, faultsOf, isUnsettled } from '../../harness/checks/analysis/faults.ts'
 import { isStated } from '../../harness/checks/analysis/format.ts'
-import { isDownOrStopped } from '../../harness/checks/analysis/losses.ts'
 import { settlesMs } from '../../harness/checks/tolerances/outages.ts'
 import { NotProven, type Lease } from '../../harness/leases/lease.ts'
 import { message } from '../../harness/message.ts'
@@ -17,10 +16,8 @@ import { either, stopClocks } from '../../harness/time/deadline.ts'
 import { longestMs, milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { overriding } from '../catalogue/overriding.ts'
 import type { Timing } from '../catalogue/timing.ts'
-import { afterFailoverMs, fullHoldMs, hasOneRole, HeldFaults, takesNodeAway } from '../catalogue/waits.ts'
+import { fullHoldMs, takesNodeAway } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
-import type { Losses } from './losses.ts'
-import { readingAhead } from './read-ahead.ts'
 import {
   areStandbysDue,
   assertedSinceFault,
@@ -28,7 +25,6 @@ import {
   harmsInForce,
   hasFailedOver,
   hasIntactPrimary,
-  isFailoverComplete,
   isPartlyServed,
   isUnnoticed,
   sinceReactionMs,
@@ -52,13 +48,12 @@ const beforeDeadlineMs = 90_000
 type Condition = (view: ScenarioView) => boolean
 
 interface Parts {
-  session: Pick<Session, 'access' | 'heldFaults' | 'history'>
+  session: Pick<Session, 'access' | 'history'>
   target: Target
   live: LiveView
   timing: Pick<Timing, 'waitAfterHoldMs'>
   decisive: Pick<Decisive, 'destroys' | 'expected' | 'excused'>
   story: Pick<Story, 'step' | 'signal'>
-  losses?: Pick<Losses, 'ahead'>
 }
 
 /** How a scenario has held a fault: until the failover, too briefly to be noticed, or for a test plan's `for`. */
@@ -66,14 +61,12 @@ type Intent = 'failover' | 'brief' | 'exact' | undefined
 
 export class Holds {
   readonly #parts: Parts
-  readonly #held: HeldFaults
   // All parts of a partition share each of these waits.
   #healing: Promise<unknown> | undefined
   #serving: Promise<unknown> | undefined
 
   constructor(parts: Parts) {
     this.#parts = parts
-    this.#held = parts.session.heldFaults ??= new HeldFaults()
   }
 
   /** The same lease, whose `hold()` and `heal()` follow the history. */
@@ -112,18 +105,8 @@ export class Holds {
   }
 
   async #throughFailover(lease: Lease, lengthMs: number, signal: AbortSignal): Promise<void> {
-    const { target, live } = this.#parts
-    const mayEndEarly = hasOneRole(target) && this.#isRepeat(lengthMs)
-    const isEnough: Condition = view => mayEndEarly && isFailoverComplete(view)
-    const endsEarly = mayEndEarly && harmsInForce(live.read()).every(({ effect }) => isDownOrStopped(effect))
-    await this.#readingAhead(endsEarly ? afterFailoverMs : lengthMs, signal, () =>
-      this.#holdAndWatch(lease, lengthMs, isEnough, signal),
-    )
-  }
-
-  async #holdAndWatch(lease: Lease, lengthMs: number, isEnough: Condition, signal: AbortSignal): Promise<void> {
     const { session, target, live, timing, decisive } = this.#parts
-    await this.#hold(lease, lengthMs, isEnough, signal)
+    await lease.hold(`${lengthMs}ms`, signal)
     const noticeMs = Math.min(target.bounds.outageMs ?? slowestNoticeMs, defaultTimeoutMs)
     {
       using _ = doing(session.history, 'notice')
@@ -141,7 +124,7 @@ export class Holds {
     )
     if (overdue && !decisive.destroys && !decisive.expected?.length) throw Foregone.by(overdue.check)
     await this.#confirmFailover(signal)
-    await this.#watch(lengthMs, isEnough, signal)
+    await this.#watch(lengthMs, signal)
   }
 
   async #beforeHeal(intent: Intent, signal: AbortSignal): Promise<void> {
@@ -150,24 +133,10 @@ export class Holds {
     if (!leavesTimeToCluster(view, intent, target)) return
     await this.#untilServed(signal)
     await this.#confirmFailover(signal)
-    const lengthMs = fullHoldMs(target)
     const isOpenEnded = intent === undefined || (intent === 'brief' && wasServed(view))
-    const needsWatch = isOpenEnded && !isUnsettled(view) && canFailOver(view) && !this.#isRepeat(lengthMs)
-    if (needsWatch) await this.#readingAhead(lengthMs, signal, () => this.#watch(lengthMs, () => false, signal))
+    const needsWatch = isOpenEnded && !isUnsettled(view) && canFailOver(view)
+    if (needsWatch) await this.#watch(fullHoldMs(target), signal)
     await this.#until('standbys', later => !areStandbysDue(later) && !this.#awaitsService(later), signal)
-  }
-
-  /** For a watch that ends this long after the cluster's reaction. */
-  #readingAhead(lengthMs: number, signal: AbortSignal, wait: () => Promise<void>): Promise<void> {
-    const { live, losses } = this.#parts
-    return readingAhead(losses?.ahead, {
-      signal,
-      wait,
-      async leftMs(until) {
-        await live.until(hasFailedOver, { capMs: longestMs, signal: until })
-        return lengthMs - sinceReactionMs(live.read())
-      },
-    })
   }
 
   /** An assertion may see the other nodes serve before the probes do. */
@@ -177,11 +146,6 @@ export class Holds {
       sinceServedMs(view) < confirmationMs && harmsInForce(view).some(({ effect }) => takesNodeAway(effect))
     if (isExpected || canFailOver(view))
       await this.#until('failover', hasFailedOver, signal, isExpected ? confirmationMs : settlesMs)
-  }
-
-  #isRepeat(lengthMs: number): boolean {
-    const view = this.#parts.live.read()
-    return !view.run?.plan?.strict && this.#held.cover(harmsInForce(view), lengthMs)
   }
 
   /** Until clients are served, or their outage has missed its limit. */
@@ -213,17 +177,15 @@ export class Holds {
   }
 
   /** Watches the degraded cluster, from its reaction on. A cluster that keeps changing gets the length twice. */
-  async #watch(lengthMs: number, isEnough: Condition, signal: AbortSignal): Promise<void> {
+  async #watch(lengthMs: number, signal: AbortSignal): Promise<void> {
     const isFull: Condition = view => sinceReactionMs(view) >= lengthMs
     const hasTime = timeLeftMs(this.#parts.live.read()) >= 2 * lengthMs
-    const isComplete = await this.#until('degraded', view => isEnough(view) || isFull(view), signal, 2 * lengthMs)
+    const isComplete = await this.#until('degraded', isFull, signal, 2 * lengthMs)
     if (!isComplete && !hasTime)
       throw new NotProven(
         `the fault's deadline came before the cluster had been watched for ${sayMs(lengthMs)} after its failover. ` +
           'Set a longer deadline: inject(…, { for: … })',
       )
-    const view = this.#parts.live.read()
-    if (hasFailedOver(view) && isFull(view)) this.#held.add(harmsInForce(view), lengthMs)
   }
 
   /** Until `ms` after the fault was proven, unless the history `shows` it sooner. */

@@ -4,7 +4,6 @@ import { effectOf, type Fault } from '../../harness/fault.ts'
 import type { InjectOptions, Lease, Leases } from '../../harness/leases/lease.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
-import type { ReadAhead } from './read-ahead.ts'
 
 export class Losses {
   /**
@@ -14,8 +13,6 @@ export class Losses {
   beforeHeal: ((lost: string[]) => Promise<void>) | undefined
   /** Likewise, but once for each set of active faults of any kind, after `beforeHeal`. They must not reject. */
   readonly beforeAnyHeal: (() => Promise<void>)[] = []
-  /** the part of these that may be done at the end of a hold */
-  ahead: ReadAhead | undefined
   readonly #leases: Pick<Leases, 'inject'>
   readonly #target: Pick<Target, 'devices'>
   readonly #open = new Set<Lease>()

@@ -168,9 +168,7 @@ export async function readInPeace(
   const read = (only: (reading: Reading) => boolean): Promise<ReadingFound[]> =>
     readAll(target, { ...session, signal, only })
   const replaced = replacedIn(target)
-  const began = performance.now()
   const found = await read(({ name }) => name in replaced || target.unwatched?.[name] === undefined)
-  session.tableReadMs = performance.now() - began
   // A reading that only timed out stays in: dropping it would hide failures for the whole run.
   const odd = new Set(found.flatMap(({ reading, differs, unreadable }) => ((differs ?? unreadable) ? reading : [])))
   const findings =

@@ -12,7 +12,6 @@ import type { Leftovers } from './leftovers.ts'
 import type { LiveView } from './live-view.ts'
 import type { Losses } from './losses.ts'
 import type { ReadingFound } from './readings.ts'
-import type { RecoveryWatch } from './recovery-watch.ts'
 import type { Session } from './session.ts'
 import type { StateSnapshots } from './state-snapshots.ts'
 
@@ -34,7 +33,6 @@ export interface Around {
   writer: Writer | undefined
   leftovers: Leftovers
   losses: Losses
-  recovery: RecoveryWatch
   power: BootWatch | undefined
   /** the checks that judge the scenario on this target */
   checks: string[]

@@ -4,7 +4,6 @@ import { couldHaveServed, lastingFaultsOf } from '../../harness/checks/analysis/
 import { evidenceOf, lacks, memoized } from '../../harness/checks/analysis/evidence.ts'
 import { ended, isPartition, type FaultTimeline } from '../../harness/checks/analysis/faults.ts'
 import { operationsOf } from '../../harness/checks/analysis/ledger.ts'
-import { isDownOrStopped } from '../../harness/checks/analysis/losses.ts'
 import { minoritiesOf } from '../../harness/checks/analysis/minorities.ts'
 import { healthOf, phaseAt, timelineOf, type Episode } from '../../harness/checks/analysis/phases.ts'
 import { primariesAt, primariesOfEachAt } from '../../harness/checks/analysis/primaries-at.ts'
@@ -17,7 +16,7 @@ import { storedId } from '../../harness/history/stored-ids.ts'
 import { checksOf } from '../../harness/systems/checks.ts'
 import { directionCheck } from '../../harness/systems/generic/replication/direction.ts'
 import { awaitsStandbys } from '../../harness/systems/generic/replication/standbys-follow-the-primary.ts'
-import { afterFailoverMs, removesPrimary, type Harm } from '../catalogue/waits.ts'
+import { removesPrimary, type Harm } from '../catalogue/waits.ts'
 
 /** A wait outlasts its limit by this much, so that the samples prove that the limit was missed. */
 const proofMs = 10_000
@@ -121,30 +120,6 @@ export function sinceReactionMs(view: ScenarioView): number {
   const outages = outagesOf(view).filter(({ from, to, isOpen }) => !isOpen && to - Math.max(from, began) > settlesMs)
   const served = hasFailedOver(view) ? [phaseAt(view, Infinity).from] : outages.map(({ to }) => to)
   return evidenceOf(view).last - Math.max(...demotions, ...served)
-}
-
-/** Whether the checks have all their evidence of a failover, and no faulted node runs that could still interfere. */
-export function isFailoverComplete(view: ScenarioView): boolean {
-  const { episode } = phaseAt(view, Infinity)
-  if (!episode || !hasFailedOver(view) || sinceReactionMs(view) < afterFailoverMs) return false
-  const isHalted = ({ node, effect }: FaultTimeline): boolean =>
-    isDownOrStopped(effect) || episode.fencings.some(one => one.node === node && one.on === Infinity)
-  const reported = judgingChecks(view).find(({ name }) => name === storedId('check', 'lost-nodes-reported'))
-  return (
-    harmsInForce(view).every(isHalted) &&
-    hasSteppedDown(view, episode) &&
-    // A stopped node is the negative control of the health check.
-    (episode.faults.every(({ effect }) => effect !== 'stopped') || hasComplained(view, episode)) &&
-    reported?.unwatched?.(view) === undefined &&
-    isServedNormally(view)
-  )
-}
-
-/** Whether the former primary is off, was fenced, or has said that it is not primary. Silence proves nothing. */
-function hasSteppedDown(view: ScenarioView, episode: Episode): boolean {
-  const former = primariesAt(view, episode.requested)
-  const remaining = primariesLeft(view, episode)
-  return former.length > 0 && remaining.length === 1 && !remaining.some(primary => former.includes(primary))
 }
 
 function primariesLeft(view: ScenarioView, { faults, fencings }: Episode): string[] {

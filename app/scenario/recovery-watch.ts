@@ -1,10 +1,9 @@
 // Keeps probes, clients and flight recorders running after the cluster is healthy again, until a failback or a late
-// outage would have shown. A return that the run has watched before only has to be confirmed.
+// outage would have shown.
 import { setTimeout as pause } from 'node:timers/promises'
 import type { ScenarioView } from '../../harness/check.ts'
 import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
 import { ended, faultsOf } from '../../harness/checks/analysis/faults.ts'
-import { stableMs } from '../../harness/checks/analysis/health.ts'
 import { healthOf, timelineOf } from '../../harness/checks/analysis/phases.ts'
 import { finalWatchStep } from '../../harness/checks/analysis/recovery.ts'
 import type { Sample } from '../../harness/checks/analysis/samples.ts'
@@ -15,10 +14,7 @@ import { now } from '../../harness/time/clock.ts'
 import { either, type Deadline } from '../../harness/time/deadline.ts'
 import { milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { recoveryWatchOf, recoveryWatchTitle, type RecoveryWatchPlan } from '../catalogue/recovery-watch.ts'
-import { WatchedReturns, type Return } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
-import { primariesAt } from '../../harness/checks/analysis/primaries-at.ts'
-import { readingAhead, type ReadAhead } from './read-ahead.ts'
 import type { Session } from './session.ts'
 import { doing } from '../../harness/history/activity.ts'
 
@@ -26,8 +22,6 @@ import { doing } from '../../harness/history/activity.ts'
 const extensionMs = 20_000
 
 export class RecoveryWatch {
-  /** what may be read at the end of the last watch instead of after it */
-  ahead: ReadAhead | undefined
   readonly #scenario: string
   readonly #session: Session
   readonly #plan: RecoveryWatchPlan | undefined
@@ -71,11 +65,7 @@ export class RecoveryWatch {
     if (!this.#plan || faultsOf(this.#live.read()).length === 0) return false
     using over = either(this.#session.interrupted, decided)
     try {
-      await this.#watch(finalWatchStep(this.#scenario), this.#plan, {
-        leastMs: stableMs,
-        signal: over.signal,
-        reading: this.ahead,
-      })
+      await this.#watch(finalWatchStep(this.#scenario), this.#plan, over.signal)
     } catch (error) {
       if (!decided.aborted) throw error
     }
@@ -89,7 +79,7 @@ export class RecoveryWatch {
     const steps = lastFault < 0 ? [] : events.slice(lastFault).filter(event => event.type === 'step')
     if (this.#plan?.betweenFaults && steps.some(({ stage }) => stage === 'settle')) {
       this.#watches += 1
-      await this.#watch(`${finalWatchStep(this.#scenario)}-${this.#watches}`, this.#plan, { leastMs: 0, signal })
+      await this.#watch(`${finalWatchStep(this.#scenario)}-${this.#watches}`, this.#plan, signal)
     } else if (steps.some(assertsRecovery)) await this.#untilConfirmed(signal)
     // The scenario means this fault to come before the recovery.
     else if (lastFault >= 0) return
@@ -102,45 +92,39 @@ export class RecoveryWatch {
     await this.#live.until(isConfirmed, { capMs: extensionMs, signal })
   }
 
-  async #watch(
-    step: string,
-    { length, betweenFaults: judgesFailback }: RecoveryWatchPlan,
-    { leastMs, signal, reading }: { leastMs: number; signal: AbortSignal; reading?: ReadAhead | undefined },
-  ): Promise<void> {
+  async #watch(step: string, { length }: RecoveryWatchPlan, signal: AbortSignal): Promise<void> {
     const { history } = this.#session
-    const watched = (this.#session.watchedReturns ??= new WatchedReturns())
     using _ = this.#limit.stopClock()
     const asked = now(history.clock)
     // An assertion may see a healthy cluster before the probes do, but the checks judge their samples.
     await this.#untilConfirmed(signal)
     const view = this.#live.read()
-    const returns = returnsIn(view)
-    const repeated = !view.run?.plan?.strict && watched.cover(returns, judgesFailback)
-    const lengthMs = Math.min(milliseconds(length), repeated ? leastMs : Infinity)
+    const lengthMs = milliseconds(length)
     const since = Number.isFinite(recoveredIn(view)) ? recoveredIn(view) : asked
-    const common = { type: 'step', step, stage: 'settle', title: recoveryWatchTitle } as const
-    const extent = { for: `${lengthMs / 1000}s`, ...(repeated && { repeated }) } as const
-    history.append({ ...common, ...extent, phase: 'begin' })
+    const common = {
+      type: 'step',
+      step,
+      stage: 'settle',
+      title: recoveryWatchTitle,
+      for: `${lengthMs / 1000}s`,
+    } as const
+    history.append({ ...common, phase: 'begin' })
     const leftMs = Math.max(0, since + lengthMs - now(history.clock))
-    const wait = async (): Promise<void> => {
-      let observed: string | undefined
-      try {
-        // A timer may fire up to a millisecond early.
-        await pause(leftMs + 2, undefined, { signal })
-        // A node that restarts in order to rejoin moves the recovery, and the watch with it.
-        const hasLasted = (later: ScenarioView): boolean => now(history.clock) - recoveredIn(later) >= lengthMs
-        const isComplete = await this.#live.until(later => hasLasted(later) && isConfirmed(later), {
-          capMs: lengthMs + extensionMs,
-          signal,
-        })
-        await this.#live.until(isServedNormally, { capMs: extensionMs, signal })
-        if (isComplete && recoveredIn(this.#live.read()) <= since) watched.add(returns, judgesFailback)
-        observed = `watched since ${sayMs(since)}`
-      } finally {
-        history.append({ ...common, ...extent, phase: 'end', observed: observed ?? 'ended early' })
-      }
+    let observed: string | undefined
+    try {
+      // A timer may fire up to a millisecond early.
+      await pause(leftMs + 2, undefined, { signal })
+      // A node that restarts in order to rejoin moves the recovery, and the watch with it.
+      const hasLasted = (later: ScenarioView): boolean => now(history.clock) - recoveredIn(later) >= lengthMs
+      await this.#live.until(later => hasLasted(later) && isConfirmed(later), {
+        capMs: lengthMs + extensionMs,
+        signal,
+      })
+      await this.#live.until(isServedNormally, { capMs: extensionMs, signal })
+      observed = `watched since ${sayMs(since)}`
+    } finally {
+      history.append({ ...common, phase: 'end', observed: observed ?? 'ended early' })
     }
-    await readingAhead(reading, { signal, leftMs: async () => leftMs, wait })
   }
 }
 
@@ -168,17 +152,4 @@ function isConfirmed(view: ScenarioView): boolean {
     return last?.state === 'bad' && last.t >= recovered
   }
   return recovered < Infinity && [...nodes.values()].every(own => own.slice(-2).every(isGood)) && !sources.some(isOpen)
-}
-
-/** Each node returns from the fault that was healed last. */
-function returnsIn(view: ScenarioView): Return[] {
-  const { faults = [] } = timelineOf(view).episodes.at(-1) ?? {}
-  const primaries = primariesAt(view, Infinity)
-  const harms = faults.filter(({ effect }) => effect !== 'unharmed').sort((a, b) => ended(a) - ended(b))
-  return [...new Map(harms.map(harm => [harm.node, harm])).values()].map(({ node, fault, effect, began }) => ({
-    node,
-    fault,
-    effect,
-    wasDemoted: primariesAt(view, began).includes(node) && !primaries.includes(node),
-  }))
 }

@@ -8,7 +8,6 @@ import type { Ownership } from '../../harness/leases/ownership.ts'
 import { clockOf, interruptChannel, type RunContext } from '../../harness/run-context.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import type { Calibrated, System } from '../../harness/systems/contract/system.ts'
-import type { HeldFaults, WatchedReturns } from '../catalogue/waits.ts'
 import { SharedLab } from '../fleet/shared-lab.ts'
 import type { ReadingFound } from './readings.ts'
 import type { ScenarioResult } from './result.ts'
@@ -34,15 +33,9 @@ export interface Session {
   readInPeace?: ReadingFound[]
   /** the readings that the last scenario left unchanged, which the next one need not take again */
   unchanged?: ReadingFound[] | undefined
-  /** how long it last took to read all or most of the system's table */
-  tableReadMs?: number
   calibrated?: Calibrated | undefined
   /** the result of all later scenarios, after an unmet precondition or a service that has stayed down */
   stoppedBy?: Pick<ScenarioResult, 'why' | 'spoiled' | 'clusterInDoubt'>
-  /** the kinds of fault that this run has held in full */
-  heldFaults?: HeldFaults
-  /** the returns of nodes that this run has watched in full */
-  watchedReturns?: WatchedReturns
   /** every version that the product has reported in this run */
   productVersions: Set<string>
   /** the time budget has left a scenario for a later run */

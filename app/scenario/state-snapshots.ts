@@ -13,8 +13,6 @@ import { now } from '../../harness/time/clock.ts'
 import type { Duration } from '../../harness/time/duration.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
 import type { Unread } from '../../harness/unreadable.ts'
-import type { LiveView } from './live-view.ts'
-import { isSameSince } from './read-ahead.ts'
 import { readAll, type ReadingFound } from './readings.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
 import { sealed } from './sealed.ts'
@@ -25,16 +23,11 @@ import { changedOnPurpose } from '../../harness/scenario/titles.ts'
 
 type Entry = Pick<Reading, 'name' | 'called' | 'node' | 'sameDuringLoss' | 'listsTestData' | 'perNode'>
 
-/** `t`: when it was read, unless that was just now */
-type Found = ReadingFound & { t?: number }
-
 interface StateSnapshotOptions {
   history: HistoryWriter
   twin: boolean
   mayDiffer: MayDiffer[]
   table: Entry[]
-  /** whether what was read ahead at that time still counts */
-  isSameSince?(t: number): boolean
   /** calls `found` for each entry as soon as it is read */
   read(entries: Entry[], found: (result: ReadingFound) => void, signal: AbortSignal): Promise<unknown>
 }
@@ -55,8 +48,6 @@ export class StateSnapshots {
   readonly #options: StateSnapshotOptions
   /** absent if the scenario compares nothing */
   #before: StateSnapshot[] | undefined
-  #ahead: { since: number; found: Found[] } | undefined
-  #readingAhead: Promise<unknown> | undefined
 
   constructor(options: StateSnapshotOptions) {
     this.#options = options
@@ -100,37 +91,13 @@ export class StateSnapshots {
     }
   }
 
-  /**
-   * Reads the table while a hold or a watch runs out. The next `during` or `after` then reads only the entries that
-   * were not as before, so reading ahead cannot fail a check. Never rejects.
-   */
-  async readAhead(only: (entry: Entry) => boolean, signal: AbortSignal): Promise<void> {
-    // Each part of a joint fault has its own hold.
-    this.#readingAhead ??= this.#readAhead(only, signal).finally(() => (this.#readingAhead = undefined))
-    await this.#readingAhead
-  }
-
-  async #readAhead(only: (entry: Entry) => boolean, signal: AbortSignal): Promise<void> {
-    const { history, read } = this.#options
-    const found: Found[] = []
-    this.#ahead = { since: now(history.clock), found }
-    const keep = (result: ReadingFound): void => {
-      if (!result.blind && !result.unreadable) found.push({ ...result, t: now(history.clock) })
-    }
-    await read(this.#readable().filter(only), keep, signal).catch(() => undefined)
-  }
-
-  discardAhead(): void {
-    this.#ahead = undefined
-  }
-
   /** Never rejects: the heal comes next. */
   async during({ faulted, answersOnly, notice }: Degraded, signal: AbortSignal): Promise<void> {
     const { history, read } = this.#options
     const entries = this.#readable().filter(({ node = '' }) => !faulted.includes(node))
     const attempts = new Map<string, StateSnapshot[]>()
     const unclear = new Map<string, string>()
-    const keep = (result: Found): void => {
+    const keep = (result: ReadingFound): void => {
       const isUnderstood = !result.unreadable && !result.isLeftOut
       if (result.blind && isUnderstood) return
       const { facts, clock, contradiction, unread, ...read } = this.#snapshot('during', result)
@@ -163,9 +130,6 @@ export class StateSnapshots {
         return credits(last) && last.t - (own.find(credits) ?? last).t <= (notice?.ms ?? 0)
       })
     }
-    this.#takeAhead(entries).forEach(keep)
-    // A bad reading from ahead is not one of the attempts.
-    for (const entry of due()) attempts.delete(idOfEntry(entry))
     const withinMs = attemptMs + Math.max(attemptMs, this.#before && notice ? notice.ms : 0)
     await readWhileDue(due, until => read(due(), keep, until), `${withinMs}ms`, signal).catch(() => undefined)
     // Only now, so that a check of the running scenario never judges a bad attempt without its repetition.
@@ -186,8 +150,8 @@ export class StateSnapshots {
     const { twin, read } = this.#options
     const entries = this.#readable().filter(only)
     const latest = new Map<string, StateSnapshot>()
-    const results = new Map<string, Found>()
-    const keep = (result: Found): void => {
+    const results = new Map<string, ReadingFound>()
+    const keep = (result: ReadingFound): void => {
       results.set(idOf(result), result)
       const [earlier, snapshot] = [latest.get(idOf(result)), this.#snapshot('after', result)]
       // Only two failures in a row prove that an entry does not answer.
@@ -195,12 +159,9 @@ export class StateSnapshots {
       latest.set(idOf(result), { ...snapshot, ...(repeats && { readAgain: true }) })
     }
     const due = (): Entry[] => entriesOf(this.#bad([...latest.values()]), entries)
-    this.#takeAhead(entries).forEach(keep)
-    for (const entry of due()) latest.delete(idOfEntry(entry))
-    const unread = entries.filter(entry => !latest.has(idOfEntry(entry)))
     try {
       // The first pass may take any time on a busy host.
-      await read(unread, keep, signal)
+      await read(entries, keep, signal)
       await readWhileDue(due, until => read(due(), keep, until), sameWithin[twin ? 'twin' : 'real'], signal)
     } catch (error) {
       if (!(error instanceof NotObserved)) throw error
@@ -208,17 +169,7 @@ export class StateSnapshots {
       this.#tell([...latest.values()])
     }
     const changed = due().map(({ name }) => name)
-    return [...results.values()].flatMap(({ t: _, ...result }) =>
-      changed.includes(result.reading) || result.clock ? [] : result,
-    )
-  }
-
-  #takeAhead(entries: Entry[]): Found[] {
-    if (this.#ahead && !this.#options.isSameSince?.(this.#ahead.since)) this.discardAhead()
-    const isWanted = (result: Found): boolean => entriesOf([result], entries).length > 0
-    const { found = [] } = this.#ahead ?? {}
-    this.#ahead &&= { ...this.#ahead, found: found.filter(result => !isWanted(result)) }
-    return found.filter(isWanted)
+    return [...results.values()].filter(result => !changed.includes(result.reading) && !result.clock)
   }
 
   #readable(): Entry[] {
@@ -236,17 +187,8 @@ export class StateSnapshots {
     ]
   }
 
-  #snapshot(at: StateSnapshot['at'], result: Found): StateSnapshot {
-    const {
-      t = now(this.#options.history.clock),
-      reading,
-      called,
-      node,
-      clock,
-      contradiction,
-      waitedMs,
-      unreadable,
-    } = result
+  #snapshot(at: StateSnapshot['at'], result: ReadingFound): StateSnapshot {
+    const { reading, called, node, clock, contradiction, waitedMs, unreadable } = result
     // Without all of its facts, it would seem to have changed.
     const { told, facts, differs } = unreadable
       ? { told: '', facts: undefined, differs: sayUnreadable(unreadable) }
@@ -254,7 +196,7 @@ export class StateSnapshots {
     // A degraded cluster differs from a healthy one; there an entry has failed only if it shows nothing at all.
     const failed = differs !== undefined && !facts && (at !== 'during' || told === '')
     return {
-      t,
+      t: now(this.#options.history.clock),
       at,
       reading,
       called,
@@ -278,7 +220,7 @@ export class StateSnapshots {
   }
 }
 
-export function stateSnapshotsFor(scenario: Scenario, session: Session, live: LiveView): StateSnapshots {
+export function stateSnapshotsFor(scenario: Scenario, session: Session): StateSnapshots {
   const { system, history, context } = session
   const table = targetReadings(context.target).filter(reading => isCompared(reading, session))
   return new StateSnapshots({
@@ -286,9 +228,7 @@ export function stateSnapshotsFor(scenario: Scenario, session: Session, live: Li
     twin: context.target.twin,
     mayDiffer: mayDifferIn(scenario, system, context.target, uniqueOf(context)),
     table,
-    isSameSince: t => isSameSince(live.read(), t),
     async read(entries, found, signal) {
-      const began = now(history.clock)
       await readAll(context.target, {
         ...session,
         signal,
@@ -298,7 +238,6 @@ export function stateSnapshotsFor(scenario: Scenario, session: Session, live: Li
           found(result)
         },
       })
-      if (2 * entries.length >= table.length) session.tableReadMs = now(history.clock) - began
     },
   })
 }

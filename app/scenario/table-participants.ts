@@ -1,12 +1,11 @@
 // The participants that read a system's table: before the first fault, before each heal, and after the recovery.
 import { survivorsAnswer } from '../../harness/checks/availability/survivors-answer.ts'
-import { doing, type Activity } from '../../harness/history/activity.ts'
+import { doing } from '../../harness/history/activity.ts'
 import { message, nested } from '../../harness/message.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { Reading } from '../../harness/systems/contract/reading.ts'
 import { limited } from '../../harness/time/deadline.ts'
 import { isWanted, type Around, type Participant } from './participant.ts'
-import type { ReadAhead } from './read-ahead.ts'
 import type { ReadingFound } from './readings.ts'
 import { noteUnreadable, type Degraded } from './state-snapshots.ts'
 import { afterFailover, afterLoss, readRecords, unreadFaults } from './survivors.ts'
@@ -23,20 +22,14 @@ export function snapshotsBefore({ scenario, session, snapshots, found }: Around)
   }
 }
 
-export function snapshotsAfter(around: Around, { testData }: { testData: boolean }): Participant {
-  const { scenario, session, snapshots, writer, recovery } = around
+export function snapshotsAfter(
+  { scenario, session, snapshots, writer }: Around,
+  { testData }: { testData: boolean },
+): Participant {
   const isOwn = ({ listsTestData }: Pick<Reading, 'listsTestData'>): boolean => Boolean(listsTestData) === testData
   return {
     begins: '',
     ends: 'cluster state after the last heal',
-    async start() {
-      // The lists of test data keep changing until the clients stop.
-      if (testData) return
-      recovery.ahead = aheadIn(around, 'evidence', async signal => {
-        // Deleting test data may show a defect too.
-        if (session.journal.read().made.length === 0) await snapshots.readAhead(isOwn, signal)
-      })
-    },
     async stop({ healed, decided }) {
       if (!healed || decided) return
       using _ = doing(session.history, 'comparison')
@@ -45,21 +38,6 @@ export function snapshotsAfter(around: Around, { testData }: { testData: boolean
       // What a scenario changes on purpose may still be settling, and the clients' teardown is yet to come.
       if (!testData && !writer?.setUp) session.unchanged = same.filter(found => !showsAnyOf(scenario.changes, found))
     },
-  }
-}
-
-/** A strict run reads only after each wait. */
-function aheadIn(
-  { session, snapshots, live }: Around,
-  activity: Activity,
-  read: ReadAhead['read'],
-): ReadAhead | undefined {
-  if (live.read().run?.plan?.strict) return undefined
-  return {
-    expectedMs: () => session.tableReadMs,
-    read,
-    discard: () => snapshots.discardAhead(),
-    announce: () => doing(session.history, activity),
   }
 }
 
@@ -88,18 +66,10 @@ export function survivors(around: Around): Participant {
         if (isWanted('records-of-survivors', around)) await readRecords(clients.load, session, signal)
       }
       if (!readsTable) return
-      const unread = (): Degraded | undefined => {
-        const degraded = afterFailover(live.read(), system)
-        return degraded && !readWithout.has(String(degraded.faulted)) ? degraded : undefined
-      }
       losses.beforeAnyHeal.push(async () => {
         using _ = doing(session.history, 'survivors')
-        const degraded = unread()
-        if (degraded) await read(degraded)
-      })
-      losses.ahead = aheadIn(around, 'survivors', async until => {
-        const { faulted } = unread() ?? {}
-        if (faulted) await snapshots.readAhead(({ node = '' }) => !faulted.includes(node), until)
+        const degraded = afterFailover(live.read(), system)
+        if (degraded && !readWithout.has(String(degraded.faulted))) await read(degraded)
       })
     },
     async stop({ finished }) {

@@ -311,7 +311,6 @@ function happening(state: LiveState): { text: string; t: number; step?: StepEven
 
 /** The title of an assertion must not read as a fact before it has passed. */
 function sayStep({ title, check, for: length = '0s' }: StepEvent): string {
-  // A repeated watch has no length of its own: it only waits for fresh samples.
   if (length === '0s') return `waiting for the step "${title}"`
   return `${check === undefined ? `${title},` : `checking "${title}"`} for ${sayDuration(length)}`
 }

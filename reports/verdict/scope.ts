@@ -156,7 +156,8 @@ export function checkedIn<V extends Pick<CheckVerdict, 'check' | 'verdict'>>(
   return verdicts.filter(({ check, verdict }) => verdict !== 'pass' || !unseen.some(one => one.check === check))
 }
 
-const watchedOnce = 'recovery was watched in full once for each node and kind of return; --strict watches every one'
+/** Only in runs of version 1. */
+const watchedOnce = 'recovery was watched in full once for each node and kind of return'
 
 /** The scope of one scenario. It has no view if it never started. */
 export function scopeOf(

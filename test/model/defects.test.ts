@@ -19,16 +19,13 @@ test.each(Object.entries(knownCases))('the run fails if %s', async (_, given) =>
   expect(await examine(given, [])).toMatchObject(fails)
 })
 
-test.each(['second-outage', 'second-primary'] as const)(
-  'neither --strict nor tighter limits let a %s pass',
-  async kind => {
-    const given = plainCase('any/primary-isolated', {
-      limits: { outage: 30_000, convergence: 30_000 },
-      defect: { kind, phase: 'degraded', afterMs: 15_000, lengthMs: 8000 },
-    })
-    expect(await examine(given, ['strict', 'tighter-limits'])).toMatchObject({ ...fails, runs: 3 })
-  },
-)
+test.each(['second-outage', 'second-primary'] as const)('tighter limits do not let a %s pass', async kind => {
+  const given = plainCase('any/primary-isolated', {
+    limits: { outage: 30_000, convergence: 30_000 },
+    defect: { kind, phase: 'degraded', afterMs: 15_000, lengthMs: 8000 },
+  })
+  expect(await examine(given, true)).toMatchObject({ ...fails, runs: 2 })
+})
 
 test('slow reads between two faults fail a check that is exempt during them', async () => {
   const { events } = await simulate(plainCase('any/clock-jump'))

@@ -12,11 +12,11 @@ const scenarios = ['any/primary-power-loss', 'any/standby-power-loss']
 const target = { ...targetOf(plainCase('')), twin: true }
 const usual = usualTimesOf(target)
 const timing = { ...plainTiming, failoverMs: usual.failover, rejoinMs: usual.boot - plainTiming.bootMs }
-const { events } = await simulate(plainCase('', { scenarios, timing, strict: true }))
+const { events } = await simulate(plainCase('', { scenarios, timing }))
 
 test('a cluster with the usual times ends within the estimate, and not much sooner', async () => {
   const ends = events.flatMap(event => (event.type === 'scenario' && event.phase === 'end' ? event.t : []))
-  const expected = await expectedTimes(target, await loadNamed(scenarios, target.system), { strict: true })
+  const expected = await expectedTimes(target, await loadNamed(scenarios, target.system))
   for (const [index, expectedMs] of expected.entries()) {
     const tookMs = ends[index]! - (ends[index - 1] ?? 0)
     expect(tookMs).toBeLessThan(expectedMs)

@@ -20,16 +20,9 @@ async function run(scenarios: string[], { failoverMs = 10_000, ...changes }: Par
 }
 
 test.for<[string, string[], Parameters<typeof run>[1], number[]]>([
-  // The model's probe takes 20 s for the requests that show normal service.
-  ['in full once for each kind', [powerLoss, 'plans/power-loss', 'any/kernel-crash'], {}, [30, 20, 30]],
-  ['in full once without any hold', ['any/repeated-power-loss'], { topology: 'pair' }, [30, 0]],
-  ['always in full with --strict', [powerLoss, 'plans/power-loss'], { strict: true }, [30, 30]],
-  [
-    'always in full beside a minority',
-    ['any/primary-partitioned', 'plans/partition'],
-    { failoverMs: 45_000 },
-    [30, 30],
-  ],
+  ['in full each time', [powerLoss, 'plans/power-loss'], {}, [30, 30]],
+  ['in full each time without any hold', ['any/repeated-power-loss'], { topology: 'pair' }, [30, 30]],
+  ['in full after a slow failover', ['any/primary-partitioned'], { failoverMs: 45_000 }, [30]],
   ['only for the length that a plan states', ['plans/timed/power-loss'], { failoverMs: 30_000 }, [10]],
   ['after a failover of 5 minutes', [killed], { failoverMs: 300_000 }, [30]],
 ])('the degraded cluster is watched %s', async ([, scenarios, changes, expected]) => {

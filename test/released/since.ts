@@ -14,7 +14,7 @@ export function withTodaysUndo(plan: string): string {
 
 /** Today's plan without the watch after recovery, which does nothing to the cluster. */
 export function withoutWatch(lines: string[]): string[] {
-  return lines.filter(line => !line.includes(recoveryWatchTitle) && !line.includes('confirm the recovery;'))
+  return lines.filter(line => !line.includes(recoveryWatchTitle))
 }
 
 /** Makes the released scenarios in `folder` import `haywire/…`, as a user's copies of them do. */

@@ -16,7 +16,7 @@ import { exemptionsOn, checksOn, unseenOn } from '../capabilities.ts'
 import type { CatalogueEntry } from '../catalogue.ts'
 import { ClusterUsedInDryRun } from '../dry-run.ts'
 import { needingPerson } from '../needs-person.ts'
-import { Schedule, type ScheduleOptions } from '../schedule.ts'
+import { Schedule } from '../schedule.ts'
 import { testPlanOf } from '../test-plan/in-run.ts'
 import { Timing } from '../timing.ts'
 import { safeToShare } from './safe-to-share.ts'
@@ -26,7 +26,7 @@ import { footprintOf } from './footprint.ts'
 import { untestedIn, type UntestedPart } from '../../../harness/target/untested.ts'
 import { exemptionsOf, type Exemption } from '../../../harness/scenario/exemption.ts'
 
-export interface PreviewOptions extends ScheduleOptions {
+export interface PreviewOptions {
   without?: string[]
   expectedFailures?: ExpectedFailure[] | undefined
   pause?: boolean | undefined
@@ -63,7 +63,7 @@ type Times = Record<'fixedMs' | 'expectedMs' | 'timeoutMs', number>
 
 /** Throws ExitError 2 if a scenario hides its commands from the dry run. */
 export async function previewOf(target: Target, entries: CatalogueEntry[], options: PreviewOptions): Promise<Preview> {
-  const schedule = new Schedule(target, options)
+  const schedule = new Schedule(target)
   const scenarios: ScenarioPreview[] = []
   try {
     for (const entry of entries) scenarios.push(await scenarioPreview(target, entry, schedule, options))
@@ -123,7 +123,7 @@ async function scenarioPreview(
   schedule: Schedule,
   { without = [], pause, expectedFailures }: PreviewOptions,
 ): Promise<ScenarioPreview> {
-  const { refused, events, ...times } = await schedule.add(scenario)
+  const { refused, events, ...times } = await schedule.of(scenario)
   const named = {
     id: displayId('scenario', scenario.id),
     title: scenario.title,

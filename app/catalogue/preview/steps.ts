@@ -74,9 +74,7 @@ function stepOf(
     case 'hold':
       return { does, title: 'keep the fault', forMs: msOf(event.length), until: event.until }
     case 'watch':
-      return event.repeated
-        ? { does, title: 'confirm the recovery; watch in full only if the node has not returned in this way before' }
-        : { does, title: recoveryWatchTitle, forMs: event.ms }
+      return { does, title: recoveryWatchTitle, forMs: event.ms }
   }
 }
 

@@ -200,7 +200,7 @@ export async function runRepeatedly(
     starting: (part: AnnouncedRun) => Promise<void>,
   ): Promise<ConcludedRun> => {
     firstDir = undefined
-    progress = await progressOf(parts, { ...asked, strict: options.strict })
+    progress = await progressOf(parts, asked)
     const attempts = await runParts(parts, { ...shared, out, runPart: (...given) => runPart(starting, ...given) })
     const runDir = resumed?.folder ?? attempts[0].runDir
     const own = conclude(attempts, askedByName)

@@ -14,7 +14,7 @@ export function finalWatchStep(scenario: string): string {
 
 /**
  * Missing evidence if the scenario set `recoveryWatchMs` and did not watch that long after its last heal. Older
- * histories have no such value. A scenario that ended early is unknown for that reason already.
+ * histories have no such value, or have shortened repeats. A scenario that ended early is unknown anyway.
  */
 export function watchedTooBriefly(view: ScenarioView): Finding[] {
   const length = limitOf(view, 'recoveryWatchMs')

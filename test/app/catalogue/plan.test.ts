@@ -168,13 +168,12 @@ test.each([
 })
 
 test.each([
-  [{}, {}, 'about 8 min, of which 2 min'],
-  [{ outageMs: 2_700_000 }, {}, 'about 11 min, of which 2 min'],
-  [{}, { strict: true }, 'about 16 min, of which 10 min'],
-])('the plan has its total time: %o, %o', async (bounds, options, total) => {
+  [{}, 'about 16 min, of which 10 min'],
+  [{ outageMs: 2_700_000 }, 'about 19 min, of which 10 min'],
+])('the plan has its total time: %o', async (bounds, total) => {
   const scenario = scenarios.find(({ id, system }) => id === 'any/ten-failovers' && system === pair.system)!
   const target = { ...pair, twin: true, promises: ['no-automatic-failback'], bounds }
   const lines: string[] = []
-  await printPlan(target, [scenario], line => lines.push(line), options)
+  await printPlan(target, [scenario], line => lines.push(line))
   expect(lines.find(line => line.includes('total'))).toContain(`expected total time: ${total} are fixed waits.`)
 })

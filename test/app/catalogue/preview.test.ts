@@ -155,9 +155,9 @@ test('a suite opens with a table, one total and what is left out, and refers bac
     -         10 s          prepare lab, a real cluster (2 nodes, tcp://192.0.2.10:5432)
     1        5 min       1  any/primary-power-loss
     -         10 s          prepare lab, a real cluster (2 nodes, tcp://192.0.2.10:5432)
-    2        8 min       2  any/repeated-power-loss
+    2        9 min       2  any/repeated-power-loss
 
-    expected total time: about 14 min, of which 2 min are fixed waits.
+    expected total time: about 14 min, of which 3 min are fixed waits.
     The rest depends on how fast the cluster recovers. The timeouts add up to 2 h 17 min.
 
     skipped: the target lab has no switchover command or no standby (add \`faults.switchover\`)

@@ -1,6 +1,5 @@
-// How long a repeated hold lasts if the nodes' answers are doubtful. test/model/waits.test.ts has the usual cases.
+// How long a hold lasts if the nodes' answers are doubtful. test/model/waits.test.ts has the usual cases.
 import { beforeEach, expect, test } from 'vitest'
-import { HeldFaults } from '../../../app/catalogue/waits.ts'
 import { Holds } from '../../../app/scenario/holds.ts'
 import { powerOff } from '../../../harness/faults/index.ts'
 import type { Effect } from '../../../harness/history/history.ts'
@@ -14,8 +13,6 @@ beforeEach(simulateTime)
 /** When a hold of 30 s ends, if the fault hits the primary at 5 s. */
 async function endOfHold(effect: Effect, script: Script, options?: { until: 'failover' }) {
   const { live, session, signal, ...run } = scriptedRun({ 0: 'Pss', ...script })
-  session.heldFaults = new HeldFaults()
-  session.heldFaults.add([{ fault: 'scripted', effect, hitsPrimary: true }], 30_000)
   await run.fault('n1', effect, 5)
   const hold: Lease['hold'] = length => run.at(Math.max(run.seconds() + 0.5, 5 + milliseconds(length) / 1000))
   const holds = new Holds({
@@ -31,7 +28,7 @@ async function endOfHold(effect: Effect, script: Script, options?: { until: 'fai
 }
 
 test.for<[string, Effect, Script, number]>([
-  ['10 s after a failover', 'off', { 6: '-ss', 8: '-Ps' }, 18],
+  ['30 s after a failover', 'off', { 6: '-ss', 8: '-Ps' }, 38],
   ['30 s after a partitioned primary has stepped down', 'cut-apart', { 8: 'PPs', 24: 'uPs' }, 54],
   ['30 s after the failover if it denies its role only once', 'cut-apart', { 8: 'PPs', 20: 'sPs', 21: 'PPs' }, 38],
   ['30 s after the failover if it cannot be seen', 'cut-off', { 6: '-ss', 8: '-Ps' }, 38],

@@ -1,7 +1,6 @@
-// The recovered cluster is watched in full once for each node and kind of return, and longer if evidence is missing.
+// The recovered cluster is watched in full, and longer if evidence is missing.
 import { beforeEach, expect, test } from 'vitest'
 import { RecoveryWatch } from '../../../app/scenario/recovery-watch.ts'
-import type { Effect } from '../../../harness/history/history.ts'
 import { message } from '../../../harness/message.ts'
 import type { Scenario } from '../../../harness/scenario/scenario.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
@@ -39,18 +38,12 @@ test.for<[string, Script, number]>([
   expect(await endOfWatch()).toBe(second)
 })
 
-test.for<[string, string, Effect, Script, boolean, number]>([
-  ['the same return', 'n1', 'off', {}, false, 5],
-  ['the same return with --strict', 'n1', 'off', {}, true, 30],
-  ['another node', 'n3', 'off', {}, false, 30],
-  ['another kind of return', 'n1', 'cut-off', {}, false, 30],
-  ['a former primary that was watched only as a standby', 'n1', 'off', { 0: 'sPs', 45: 'Pss', 52: 'sPs' }, false, 30],
-  ['a node that had to restart last time', 'n1', 'off', { 15: 'uPs', 17: 'sPs' }, false, 30],
-])('the second watch, of %s', async ([, node, effect, script, strict, length]) => {
-  const { endOfWatch, fault } = await afterPowerLoss(script, { strict })
+test('a failback 18 s after the second return of the same kind is caught', async () => {
+  const { endOfWatch, fault, live } = await afterPowerLoss({ 51: '-Ps', 55: 'sPs', 73: 'Pss' })
   await endOfWatch()
-  await fault(node, effect, 50, 54.9)
-  expect(await endOfWatch()).toBe(55 + length)
+  await fault('n1', 'off', 50, 54.9)
+  expect(await endOfWatch()).toBe(85)
+  expect(judgeScenario(live.read(), ['no-automatic-failback'])).toMatchObject([{ verdict: 'fail' }])
 })
 
 test.for([

@@ -14,7 +14,7 @@ import { untilEnd } from '../../until-end.ts'
 /** From each second on, a letter for each of n1, n2 and n3: Primary, standby, unhealthy standby, or `-` for silence. */
 export type Script = Record<number, string>
 
-export function scriptedRun(script: Script, { strict = false, bounds = {} as LimitValues } = {}) {
+export function scriptedRun(script: Script, { bounds = {} as LimitValues } = {}) {
   const { folder, history } = runFiles()
   const historyPath = join(folder, 'history.jsonl')
   const nodes = ['n1', 'n2', 'n3'].map(name => ({ name, addresses: {} }))
@@ -27,7 +27,7 @@ export function scriptedRun(script: Script, { strict = false, bounds = {} as Lim
     bounds: { convergenceMs: 60_000, stepDownMs: 0, letGoMs: 0, giveUpMs: 60_000 },
     seed: 1,
     clock: { monotonicNs: '0', utc: history.clock.startUtc },
-    plan: { scenarios: [], askedByName: true, without: [], ...(strict && { strict }) },
+    plan: { scenarios: [], askedByName: true, without: [] },
   })
   const live = new LiveView(historyPath)
   history.append({ type: 'scenario', scenario: 'any/it', phase: 'begin' } as HistoryEvent)

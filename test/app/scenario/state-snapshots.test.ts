@@ -11,12 +11,10 @@ const reading = { reading: 'alarms', called: 'the alarms', source: 'its manual',
 function watched(...shown) {
   const { folder, history } = runFiles()
   const asked = []
-  const cluster = { isSame: true }
   const snapshots = new StateSnapshots({
     history,
     twin: true,
     mayDiffer: [],
-    isSameSince: () => cluster.isSame,
     table: ['a', 'b'].map(node => ({ name: 'alarms', called: 'the alarms', node })),
     async read(entries, found) {
       const nodes = entries.map(({ node }) => node)
@@ -27,7 +25,7 @@ function watched(...shown) {
   })
   const samples = () => readHistory(`${folder}/history.jsonl`)
   const told = () => samples().map(({ node, value }) => [value.at, node, value.facts ?? value.unread])
-  return { faces: snapshots, told, asked, samples, cluster }
+  return { faces: snapshots, told, asked, samples }
 }
 
 test('an alarm that goes is waited for, where it was seen', async () => {
@@ -42,26 +40,6 @@ test('an alarm that goes is waited for, where it was seen', async () => {
     ['after', 'a', { Alarms: '' }],
     ['after', 'b', { Alarms: '' }],
   ])
-})
-
-test.for([
-  [true, ['ab', 'ab', 'b']],
-  [false, ['ab', 'ab', 'ab']],
-])('what was read ahead and was the same is read again only if the cluster has changed', async ([isSame, expected]) => {
-  const gone = { facts: { Alarms: '' } }
-  const {
-    faces: snapshots,
-    told,
-    asked,
-    cluster,
-  } = watched(gone, { a: gone, b: { facts: { Alarms: 'no peer' } } }, gone)
-  await snapshots.before(untilEnd())
-  // As the two parts of a joint fault would.
-  await Promise.all([snapshots.readAhead(() => true, untilEnd()), snapshots.readAhead(() => true, untilEnd())])
-  cluster.isSame = Boolean(isSame)
-  expect(await snapshots.after(untilEnd())).toEqual(['a', 'b'].map(node => ({ ...reading, node, ...gone })))
-  expect(asked).toEqual(expected)
-  expect(told().slice(2)).toEqual(['a', 'b'].map(node => ['after', node, { Alarms: '' }]))
 })
 
 test('what failed twice before is not asked for again; a secret is compared, and not told', async () => {

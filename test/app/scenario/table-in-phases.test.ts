@@ -23,11 +23,7 @@ const mayDiffer = [{ fact: '', part: '^hw-.*$', why: 'this run creates it' }]
 const lost: Degraded = { faulted: [primary], notice: { down: [primary], limit: 'toldMs', ms: 15_000 } }
 
 /** In that phase, node b shows `shown` in its first `times` readings. */
-async function verdictIn(
-  phase: Degraded | 'recovered',
-  shown: Shown,
-  { times = Infinity, atFirst = {}, ahead = false } = {},
-) {
+async function verdictIn(phase: Degraded | 'recovered', shown: Shown, { times = Infinity, atFirst = {} } = {}) {
   simulateTime()
   const { folder, history } = runFiles()
   let show = (_node?: string): Shown => atFirst
@@ -35,7 +31,6 @@ async function verdictIn(
     history,
     twin: true,
     mayDiffer,
-    isSameSince: () => true,
     table: ['a', 'b'].map(node => ({ name: 'page', called: 'the page', node, sameDuringLoss: /rules|records/ })),
     async read(entries, found) {
       for (const { name, called, node } of entries)
@@ -45,7 +40,6 @@ async function verdictIn(
   await snapshots.before(untilEnd())
   show = node => ({ ...withRecords('hw-1\nhw-2'), ...(node === 'b' && times-- > 0 && shown) })
   await vi.advanceTimersByTimeAsync(20_000)
-  if (ahead) await snapshots.readAhead(() => true, untilEnd())
   await (phase === 'recovered' ? snapshots.after(untilEnd()) : snapshots.during(phase, untilEnd()))
   const events = readHistory(`${folder}/history.jsonl`)
   expect(notDescribed(events)).toEqual([])
@@ -63,11 +57,6 @@ test.each<[string, Shown]>([
 ])('%s fails in each phase, unless it is seen only once', async (_, shown) => {
   for (const phase of [lost, 'recovered'] as const)
     expect([await verdictIn(phase, shown), await verdictIn(phase, shown, { times: 1 })]).toEqual(['fail', 'pass'])
-  // A bad reading ahead is not one of the attempts.
-  for (const phase of [lost, 'recovered'] as const) {
-    expect(await verdictIn(phase, shown, { ahead: true })).toBe('fail')
-    expect(await verdictIn(phase, shown, { ahead: true, times: 2 })).toBe('pass')
-  }
 })
 
 test.each<[string, Shown, Shown, string[]]>([

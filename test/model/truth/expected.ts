@@ -29,17 +29,14 @@ export function truthOf(given: Case, { opportunities, episodes }: ModelCluster):
 /** How long Haywire promises to leave the cluster in the defect's phase. */
 function promisedWatchMs(
   { kind, phase }: Defect,
-  { strict, scenarios, limits }: Case,
+  { scenarios, limits }: Case,
   { episode, episodes }: { episode: Episode; episodes: Episode[] },
 ): number {
   // Haywire's repair is not the cluster's recovery.
   if (promises[kind].shape === 'outage') return Infinity
   if (phase === 'no-quorum') return fullWatchMs
-  if (phase === 'degraded') {
-    const isFirstOfKind = episodes.find(({ firstHarm }) => firstHarm === episode.firstHarm) === episode
-    return hasTrait(scenarios[episode.scenario] ?? '', 'hold') && (strict || isFirstOfKind) ? fullWatchMs : -1
-  }
+  if (phase === 'degraded') return hasTrait(scenarios[episode.scenario] ?? '', 'hold') ? fullWatchMs : -1
   const endsScenario = episodes.findLast(({ scenario }) => scenario === episode.scenario) === episode
-  const isWatched = phase === 'recovered' && endsScenario && (strict || episode === episodes[0])
+  const isWatched = phase === 'recovered' && endsScenario
   return isWatched ? (limits.recoveryWatch ?? fullWatchMs) : -1
 }

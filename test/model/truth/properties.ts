@@ -1,7 +1,7 @@
 // Runs a case, and compares Haywire's verdict with the truth. The properties are:
 // - A correct cluster passes.
 // - A defect that occurs in what Haywire claims to have checked never passes.
-// - `--strict` or a tighter limit never turns a failure into a pass.
+// - A tighter limit never turns a failure into a pass.
 // - Interrupted at any moment, the run heals everything.
 import { assert, asyncProperty } from 'fast-check'
 import type { Case } from '../case.ts'
@@ -14,30 +14,19 @@ import { isStaleClaim, whyUnclaimed } from './unclaimed.ts'
 export interface Finding {
   outcome: 'right' | 'wrong' | 'inconclusive' | 'skipped' | 'defect-did-not-occur' | 'not-claimed'
   why: string
-  /** more than 1 if a failure was repeated under stricter terms */
+  /** more than 1 if a failure was repeated with tighter limits */
   runs: number
 }
 
 type Conclusion = Omit<Finding, 'runs'>
 
-const stricter = {
-  strict: (given: Case): Case => ({ ...given, strict: true }),
-  'tighter-limits'(given: Case): Case {
-    const { outage = 600_000, convergence = 600_000 } = given.limits
-    return { ...given, limits: { ...given.limits, outage: outage - 1000, convergence: convergence - 1000 } }
-  },
-}
-
-type Terms = keyof typeof stricter
-
-/** A run that fails is repeated under each of the stricter `terms`. */
-export async function examine(given: Case, terms: Terms[] = usualTerms(given)): Promise<Finding> {
+/** A run that fails may be repeated with tighter limits. By default only a quarter are, to leave time for more cases. */
+export async function examine(given: Case, tightens = given.seed % 8 >= 6): Promise<Finding> {
   const run = await simulate(given)
-  let conclusion = leftovers(run) ?? interruption(given, run) ?? comparedWithTruth(given, run)
-  const repeats = conclusion.outcome === 'right' && run.verdict === 'fail' ? terms : []
-  for (const name of repeats)
-    if (passed(await simulate(stricter[name](given)))) conclusion = wrong(`pass with ${name}, otherwise ${said(run)}`)
-  return { ...conclusion, runs: 1 + repeats.length }
+  const conclusion = leftovers(run) ?? interruption(given, run) ?? comparedWithTruth(given, run)
+  if (!tightens || conclusion.outcome !== 'right' || run.verdict !== 'fail') return { ...conclusion, runs: 1 }
+  const passes = passed(await simulate(withTighterLimits(given)))
+  return { ...(passes ? wrong(`pass with tighter limits, otherwise ${said(run)}`) : conclusion), runs: 2 }
 }
 
 /** Describes the simplest variant of the seed's case that still gets a wrong verdict. */
@@ -57,10 +46,9 @@ export async function shrink(seed: number): Promise<string> {
   }
 }
 
-/** Only a quarter of the failures are repeated, to leave time for more cases. */
-function usualTerms({ seed, strict }: Case): Terms[] {
-  if (seed % 8 < 6) return []
-  return seed % 8 === 6 && !strict ? ['strict'] : ['tighter-limits']
+function withTighterLimits(given: Case): Case {
+  const { outage = 600_000, convergence = 600_000 } = given.limits
+  return { ...given, limits: { ...given.limits, outage: outage - 1000, convergence: convergence - 1000 } }
 }
 
 function leftovers({ cluster, leftByRunner, verdict }: Simulated): Conclusion | undefined {
