@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path'
 import { Argument, Command } from 'commander'
 import { asAppliance } from '../../containers/twin-up.ts'
 import { readSecret } from '../../harness/access/secrets.ts'
+import { milliseconds } from '../../harness/time/duration.ts'
+import { systemOf } from '../../harness/systems/index.ts'
 import { checkDefects, checkNames, readDefect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { collect } from './options.ts'
@@ -114,7 +116,8 @@ async function up(
       return
     }
     const file = resolve(options.out ?? `target-${lab}.yaml`)
-    const asReal = { ...target, twin: false, mayLose: 'the service' as const }
+    const bounds = { outageMs: milliseconds(systemOf(target).setup.usualOutage), ...target.bounds }
+    const asReal = { ...target, twin: false, mayLose: 'the service' as const, bounds }
     writeFileSync(file, targetFileText(asReal), { mode: 0o600 })
     if (options.json)
       process.stdout.write(`${JSON.stringify({ name: lab, targetFile: file, target: asReal, password }, null, 2)}\n`)

@@ -7,6 +7,7 @@ import { askedOfTwin, dismantles } from '../catalogue/capabilities.ts'
 import { chooseFor, leftOut, type ScenarioSelection } from '../catalogue/choose.ts'
 import { byConsent } from '../catalogue/consent.ts'
 import { checkDefects, checkNames, readDefect, type Defect } from '../catalogue/defect.ts'
+import { requireOutageLimits } from '../catalogue/outage-limits.ts'
 import { requireSound } from '../catalogue/own-scenario.ts'
 import { printPlans } from '../catalogue/plan.ts'
 import { testPlanOf } from '../catalogue/test-plan/in-run.ts'
@@ -154,6 +155,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
   if (!options.plan) requireYes(target, options)
   // This calls the user's code for a dry run, so it comes after the confirmation.
   for (const part of parts) await requireSound(part.target.described, part.scenarios)
+  for (const part of parts) requireOutageLimits(part.target.described, part.scenarios)
   const budget = await budgetFor(parts, options, (plan ?? suite)?.tookMs)
   if (options.plan && options.json) {
     const previews = parts.map(async part =>

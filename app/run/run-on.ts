@@ -2,6 +2,7 @@
 import { randomInt } from 'node:crypto'
 import type { Screen } from '../../reports/terminal/screen.ts'
 import { loadableName, type CatalogueEntry } from '../catalogue/catalogue.ts'
+import { requireOutageLimits } from '../catalogue/outage-limits.ts'
 import type { Defect } from '../catalogue/defect.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
@@ -47,6 +48,7 @@ export async function runOn({
   screen,
   stands,
 }: OwnRun): Promise<{ result: RunResult; runDir: string; removed: Promise<void> }> {
+  requireOutageLimits(target.described, scenarios)
   const up = await bringUp(target, {
     defects,
     wanted: askedOfTwin(scenarios),

@@ -2,7 +2,6 @@
 import type { ScenarioView } from '../../harness/check.ts'
 import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
 import { ended, faultsOf, isUnsettled } from '../../harness/checks/analysis/faults.ts'
-import { isStated } from '../../harness/checks/analysis/format.ts'
 import { settlesMs } from '../../harness/checks/tolerances/outages.ts'
 import { NotProven, type Lease } from '../../harness/leases/lease.ts'
 import { message } from '../../harness/message.ts'
@@ -38,7 +37,7 @@ import type { Session } from './session.ts'
 import { Foregone } from './stop-early.ts'
 import { doing, type Activity } from '../../harness/history/activity.ts'
 
-/** Without a limit, a cluster gets five minutes to notice a partition, and the probes get time to see that. */
+/** Unless its target limits the outage, a cluster gets five minutes to notice a partition, and the probes 30 s more. */
 const slowestNoticeMs = 330_000
 /** How long the samples may take to confirm what an assertion has seen: two rounds of the slowest status probes. */
 const confirmationMs = 20_000
@@ -117,11 +116,9 @@ export class Holds {
     // Even an expected outage ends the scenario if a later step would wait as long again, or past the fault's deadline.
     const waitMs = timing.waitAfterHoldMs(lease.fault)
     const isTooLong = waitMs >= defaultTimeoutMs || waitMs > Math.max(0, timeLeftMs(view))
-    const outages = isTooLong ? unresolvedOutages(view) : this.#decisiveOutages(view)
-    // After a stated limit, the next step usually fails at once and says more. But it may wait for another limit.
-    const overdue = outages.find(
-      ({ check, limit, isOverdue }) => isOverdue && (!isStated(view, limit) || (isTooLong && hasFailed(view, check))),
-    )
+    // Otherwise the next step fails at once, and says more.
+    const overdue =
+      isTooLong && unresolvedOutages(view).find(({ check, isOverdue }) => isOverdue && hasFailed(view, check))
     if (overdue && !decisive.destroys && !decisive.expected?.length) throw Foregone.by(overdue.check)
     await this.#confirmFailover(signal)
     await this.#watch(lengthMs, signal)

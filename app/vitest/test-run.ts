@@ -9,6 +9,7 @@ import { openScreen } from '../../reports/terminal/screen.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
 import { requireKnownLimits, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { damageOf, needsDestroy } from '../catalogue/choose.ts'
+import { requireOutageLimits } from '../catalogue/outage-limits.ts'
 import { mistakesInOptions } from '../catalogue/mistakes.ts'
 import { perSystem } from '../catalogue/per-system.ts'
 import { makeRunFolder } from '../run/folder.ts'
@@ -61,6 +62,7 @@ export async function startTestRun(target: OpenTarget, options: TestOptions): Pr
   if (target.real && needsDestroy(target.real, found))
     throw new Error(`the test ${damageOf(found)}: write it as a scenario, and use \`haywire run --destroy\``)
   await requireKnownLimits(Object.keys(target.described.bounds), target.system)
+  requireOutageLimits(target.described, [found])
 
   const runDir = makeRunFolder({ name: 'test', out: options.out })
   const ended = perform({ ...found, file: found.id }, target, runDir, options)

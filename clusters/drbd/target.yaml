@@ -21,7 +21,6 @@ guarantees: [always-fences, no-automatic-failback]
 capabilities: { nft: true, iptables: true, recorder: true, kernel: true }
 # A write takes several disk requests in a row, so on a slow disk the pair cannot sustain more.
 workload: { prefix: hw, perSecond: 1, cleanUp: remove }
-# The outage has no limit, because it depends on whether the machines are emulated.
 limits:
   outage: 4min # the machines may be emulated
   writeStall: 4min # writes also stall if only the standby is lost, until it has been fenced

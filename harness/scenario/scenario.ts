@@ -22,8 +22,8 @@ export interface Limit {
 /** A scenario's limit on twins, and optionally on real clusters. */
 export interface ScenarioLimit extends Limit {
   /**
-   * The limit on a real cluster, from a document or the vendor's tests. Without one, the time is only measured there,
-   * and a cluster fails only if it never recovers.
+   * The limit on a real cluster, from a document or the vendor's tests. Without one, the target has to limit an outage.
+   * Any other time is then only measured, and a cluster fails only if it never recovers.
    */
   real?: Limit
 }
@@ -46,7 +46,7 @@ export const setByTarget = 'the target file'
 export const setByScenario = 'the test case'
 /** The same for a limit that the target file inherits. */
 export const setByPreset = 'the preset'
-/** The same for a preset's limit that was longer than the user's outage limit. */
+/** The same for a limit that the user's outage limit has replaced. */
 export const setByOutage = 'your outage limit'
 
 /** The limit for a fault that must not interrupt clients at all. It applies unless the target file sets another. */
@@ -156,6 +156,12 @@ export function limitsFor(
     const { limit, source } = overridden(name, usual, layered)
     limits[name] = limit
     boundSources[name] = source
+  }
+  // Writes without a limit of their own need the outage limit, also in a scenario that interrupts nothing else.
+  const { outageMs } = layered.bounds
+  if (boundSources.writeStallMs?.startsWith(nobodyStates) && !('outageMs' in own) && outageMs !== undefined) {
+    limits.writeStallMs = outageMs
+    boundSources.writeStallMs = setByOutage
   }
   for (const name of Object.keys(statedLimits)) boundSources[name] = setByScenario
   return { bounds: { ...limits, ...statedLimits }, boundSources }

@@ -12,15 +12,7 @@ import { isIn } from '../verdict/replaced.ts'
 import { requirementResults, type RequirementResult } from '../verdict/requirements.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { sayMadeIn, whyItRemains } from '../verdict/remaining-changes.ts'
-import {
-  combinedScope,
-  countedScope,
-  lacking,
-  notCheckedName,
-  notCheckedTitle,
-  sayNoLimit,
-  type Scope,
-} from '../verdict/scope.ts'
+import { combinedScope, countedScope, lacking, notCheckedName, notCheckedTitle, type Scope } from '../verdict/scope.ts'
 import { byImportance } from '../verdict/topics.ts'
 import { sayUnexplained } from '../verdict/unexplained.ts'
 import { caseFindings, hasEverFailed } from './case-findings.ts'
@@ -281,10 +273,7 @@ function leftOut(scope: Scope, runs: AcceptanceRun[]): DecisionReason[] {
     .filter(item => !takenOut.includes(notCheckedName(item)) && !outOfScope.includes(notCheckedTitle(item)))
     .toSorted(byImportance)
     .map(notCheckedTitle)
-  return [
-    ...(titles.length > 0 ? [{ kind: 'not checked' as const, about: '', why: '', checks: [...new Set(titles)] }] : []),
-    ...(scope.noLimit.length > 0 ? [{ kind: 'no limit' as const, about: sayNoLimit(scope), why: '' }] : []),
-  ]
+  return titles.length > 0 ? [{ kind: 'not checked', about: '', why: '', checks: [...new Set(titles)] }] : []
 }
 
 /** Names the run by its folder, because one without an end may have no scenario to be listed under. */
@@ -336,7 +325,6 @@ const fromGravest = [
   'not tested',
   'requirements not run',
   'not checked',
-  'no limit',
   'tested again',
 ] as const
 

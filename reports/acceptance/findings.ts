@@ -29,7 +29,6 @@ export const findingLabels: Record<DecisionReason['kind'], AcceptancePhrase> = {
   reservation: 'reservation',
   'not tested': 'not-tested',
   'not checked': 'not-checked',
-  'no limit': 'not-compared-with-limit',
   'tested again': 'did-not-pass-at-first',
 }
 const shownFindings = 6

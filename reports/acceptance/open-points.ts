@@ -2,7 +2,7 @@
 import { severities } from '../../harness/history/history.ts'
 import { stableTarget } from '../ci/stable-names.ts'
 import { resultWords, type PlanResult } from '../test-plan/words.ts'
-import { lacking, notCheckedTitle, sayNoLimit } from '../verdict/scope.ts'
+import { lacking, notCheckedTitle } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import { attemptsByHand } from './by-hand.ts'
 import { whyNoFailure } from './no-failure.ts'
@@ -84,10 +84,9 @@ export function deviations(report: AcceptanceReport): Block[] {
       skipped.map(({ title, decisive }) => ({ name: quoted(title), why: inBrief(decisive.scenario.why, decisive) })),
     ),
     ...byReason(t('not-checked'), notChecked),
-    ...[
-      ...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []),
-      ...new Set(scope.caveats.map(caveat => plainReason(caveat.replace(/^less evidence: /, '')))),
-    ].map(caveat => row(t('weaker-evidence'), [], caveat)),
+    ...[...new Set(scope.caveats.map(caveat => plainReason(caveat.replace(/^less evidence: /, ''))))].map(caveat =>
+      row(t('weaker-evidence'), [], caveat),
+    ),
     ...byReason(
       t('not-part-of-these-runs'),
       leftOut.map(({ id, why }) => ({ name: id, why })),

@@ -23,7 +23,7 @@ const english = {
   accepted: 'Accepted',
   'every-scenario-passed-with-all-its':
     'Every scenario passed all its checks, and no issue is open. Accepted with reservations: an issue is ' +
-    'open, a case, scenario, requirement or check was not run, or an outage had no limit. Refused: a check ' +
+    'open, or a case, scenario, requirement or check was not run. Refused: a check ' +
     'failed, a scenario was inconclusive, a fault was not healed, the record of a run is incomplete, ' +
     'a blocking issue is open, or the tests were deliberately altered.',
   'held-broken-not-known': 'Passed, failed, inconclusive',
@@ -77,7 +77,6 @@ const english = {
     'Checks: {checks} passed, {failed} failed, {undecided} inconclusive, {notChecked} not checked.',
   'record-of-run-incomplete': 'The record of a run is incomplete, so that run cannot pass.',
   'incomplete-run': 'Incomplete run',
-  'not-compared-with-limit': 'Measured without a limit',
   'number-not-tested': '{number} not run',
   'requirements-those': 'The requirements come from: {documents}.',
   'sources-below-refer': 'The sources below refer to:',

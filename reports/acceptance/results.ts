@@ -8,7 +8,7 @@ import { byCause, byImportance } from '../verdict/topics.ts'
 import { paragraph, small, type Block, type Cell, type Table } from './blocks.ts'
 import { countingChecks, shortfallOf } from './decision.ts'
 import { sayLateStarts } from './late-starts.ts'
-import { checkOf, leadingRecoveryTime, lostDataIn, recoveryTimesIn, type LostData } from './objectives.ts'
+import { leadingRecoveryTime, lostDataIn, type LostData } from './objectives.ts'
 import { keptItsPrimary, sayPrimaries } from './primaries.ts'
 import { sayChecks, sayShortfall, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
 import { countingIn } from './runs.ts'
@@ -105,13 +105,8 @@ const checkColumns = 3
 /** Each check once, with its worst result in the attempts that count and between them. */
 export function checkList({ tested, runs, words: { t, translate } }: AcceptanceReport): Block[] {
   const all = countingChecks(tested, runs)
-  const withoutLimit = recoveryTimesIn(countingIn(tested).map(({ scenario }) => scenario))
-    .filter(({ outage }) => outage.ms > 0 && outage.boundMs === undefined)
-    .map(({ outage }) => checkOf(outage))
   const cells = [...Map.groupBy(all.toSorted(byImportance), ({ title }) => title)].map(([title, checks]): Cell => {
     const tone = worst(checks.map(({ verdict }) => verdict))
-    if (tone === 'pass' && checks.some(({ name }) => withoutLimit.includes(name)))
-      return [{ tone: 'none', text: `${translate(title)} (${t('no-limit-stated')})` }]
     if (tone === 'pass' && checks[0]?.topic === 'failover' && countingIn(tested).every(keptItsPrimary))
       return [{ tone: 'none', text: `${translate(title)} (${t('no-takeover')})` }]
     return [{ tone, text: `${translate(title)}${tone === 'pass' ? '' : ` (${translate(checkWords[tone])})`}` }]

@@ -6,7 +6,6 @@ import { changesOf, runsCases, type CaseResults, type RunReport } from '../test-
 import { caseName } from '../test-plan/words.ts'
 import { gravestEnding } from '../verdict/overall.ts'
 import { sayChange } from '../verdict/remaining-changes.ts'
-import { sayNoLimit } from '../verdict/scope.ts'
 import { caseEntry } from './case-entries.ts'
 import { stepNamer } from './stable-names.ts'
 import { sayExemption } from '../../harness/scenario/exemption.ts'
@@ -92,7 +91,6 @@ export function skippedIn({ unseen, scope }: ScenarioReport, report: RunReport):
       name: `${one.check} (exemption)`,
       why: `exempt: ${one.title}: ${sayExemption(one)}`,
     })),
-    ...(scope.noLimit.length > 0 ? [{ name: 'outage limit', why: `not checked: ${sayNoLimit(scope)}` }] : []),
   ]
 }
 

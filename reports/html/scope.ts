@@ -1,12 +1,12 @@
 // The section of report.html that says what the verdict does not cover, and which tolerances were applied.
 import { sayCheck } from '../verdict/check-titles.ts'
-import { lacking, sayNoLimit, type NotChecked, type RunScope } from '../verdict/scope.ts'
+import { lacking, type NotChecked, type RunScope } from '../verdict/scope.ts'
 import { notTestedLines, type Places } from '../verdict/untested.ts'
 import { html, withCode, type Markup } from './markup.ts'
 import { expectedLines } from '../verdict/qualified.ts'
 
 export function scopeSection(scope: RunScope, places: Places = []): Markup | false {
-  const { notChecked, skipped, noLimit, caveats, tolerances } = scope
+  const { notChecked, skipped, caveats, tolerances } = scope
   const parts = [
     part('Expected failures', expectedLines(scope)),
     part(
@@ -23,7 +23,6 @@ export function scopeSection(scope: RunScope, places: Places = []): Markup | fal
         ),
       ),
     ),
-    part('Measured without a limit', noLimit.length > 0 ? [sayNoLimit(scope)] : []),
     part('Notes', caveats),
     part(
       'Tolerances applied',

@@ -80,7 +80,7 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   )
 }
 
-/** `PASSED: 7 checks passed (no split brain), 9 not checked (data loss, …); no limit set for the 540 s outage` */
+/** `PASSED: 7 checks passed (no split brain), 9 not checked (data loss, …)` */
 export function headline({ verdict, scope, damage, scenarios }: RunVerdict): string {
   const flaky = scenarios.filter(one => one.flaky).length
   const word = qualified(words[verdict], { verdict, scope }).toUpperCase()

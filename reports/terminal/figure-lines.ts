@@ -22,27 +22,23 @@ export function figureLines(run: RunVerdict): string[] {
   return [...outageLines(run), ...otherOutageLines(run), tallies.join(' · ')].filter(line => line !== '').map(oneLine)
 }
 
-function outageLines({ outages, sightings, scope }: RunVerdict): string[] {
-  const say = (outage: Outage): string => {
-    const unlimited = scope.noLimit.some(one => one.onlyReads && one.fault === outage.fault && one.node === outage.node)
-    return sayOutageOf(outage, unlimited ? ' for writes, none for reads' : ' for writes')
-  }
+function outageLines({ outages, sightings }: RunVerdict): string[] {
   const [longest, ...shorter] = outages.toSorted((a, b) => b.ms - a.ms)
   if (!longest) return []
   const which = outages.length > 1 && longest.ms > 0 ? `longest of ${outages.length} outages` : 'outage'
   const breakdown = sayBreakdown(sightings.filter(({ id }) => id === longest.id))
   return [
-    `${which}: ${say(longest)}${breakdown && `; ${breakdown}`}`,
+    `${which}: ${sayOutageOf(longest)}${breakdown && `; ${breakdown}`}`,
     ...linesFor(
       shorter.filter(({ ms }) => ms > 0),
-      one => `shorter outage: ${say(one)}`,
+      one => `shorter outage: ${sayOutageOf(one)}`,
     ),
   ]
 }
 
-function sayOutageOf(outage: Outage, ofWrites: string): string {
+function sayOutageOf(outage: Outage): string {
   const { ms, errorMs, boundMs } = outage
-  const whose = outage.limitName === 'writeStallMs' ? ofWrites : ''
+  const whose = outage.limitName === 'writeStallMs' ? ' for writes' : ''
   const owner = outage.limitOfPreset ? "the preset's " : ''
   const { limitName: name = 'outageMs' } = outage
   const which = ['outageMs', 'writeStallMs'].includes(name) ? '' : `${limitName(name)} `

@@ -8,8 +8,8 @@ import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 const shownGroups = 6
 
-/** What the verdict does not cover. No limit is suggested: only the user knows which outage is acceptable. */
-export function scopeLines({ notChecked, exemptions = [], noLimit, caveats, tolerances }: Scope): string[] {
+/** What the verdict does not cover. */
+export function scopeLines({ notChecked, exemptions = [], caveats, tolerances }: Scope): string[] {
   const groups = [...Map.groupBy(notChecked, ({ why }) => why)]
   return [
     ...groups
@@ -20,11 +20,6 @@ export function scopeLines({ notChecked, exemptions = [], noLimit, caveats, tole
       Map.groupBy(exemptions, sayExemption),
       ([when, items]) => `exempt: ${sayFirst([...new Set(items.map(notCheckedTitle))], 6)} (${when})`,
     ),
-    ...(noLimit.length > 0
-      ? [
-          'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',
-        ]
-      : []),
     ...caveats.map(caveat => `note: ${caveat}`),
     ...new Set(tolerances.map(({ name, allows }) => `tolerated: ${allows || name}`)),
   ].map(oneLine)

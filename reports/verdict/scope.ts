@@ -1,20 +1,22 @@
-// The scope of a verdict: what was checked, what was not, which limits were missing and which tolerances were applied.
+// The scope of a verdict: what was checked, what was not, and which tolerances were applied.
 import { message } from '../../harness/message.ts'
 import { customChecksIn } from '../../harness/check.ts'
 import type { ScenarioHead } from '../../harness/history/frames.ts'
 import type { ExpectedFailure, HistoryEvent, Outcome, StepEvent } from '../../harness/history/history.ts'
 import { retiredTolerances } from '../../harness/history/retired-tolerances.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
 import type { Glossary, GlossaryCheck } from '../glossary.ts'
-import { count, roughly, sayFirst } from '../say.ts'
+import { count, sayFirst } from '../say.ts'
 import { uncheckedDurability } from './durability.ts'
 import { withTitles } from './check-titles.ts'
-import { hasNoLimit, limitOf } from './figures.ts'
+import { hasNoLimit } from './figures.ts'
 import type { ObservedScenario } from './observed.ts'
 import { topicIn, topicsOf } from './topics.ts'
 import type { CheckVerdict } from './recorded.ts'
 import { isCritical, topics, type Topic } from '../../harness/topic.ts'
 import { isServiceId, untestedIn } from '../../harness/target/untested.ts'
+import { checksWithoutLimit } from '../../harness/scenario/unlimited.ts'
 import type { Exemption } from '../../harness/scenario/exemption.ts'
 
 export interface Scope {
@@ -29,8 +31,6 @@ export interface Scope {
   exemptions?: (Exemption & { scenario?: string; title: string; topic?: Topic })[]
   /** the entries of `--expected-failures` for the scenarios that began */
   expectedFailures?: ExpectedResult[]
-  /** outages that were measured but compared with no limit; with `onlyReads`, the same fault's write stall had one */
-  noLimit: { scenario?: string; fault: string; node: string; ms: number; onlyReads?: true }[]
   /** ways in which the evidence is weaker than the checks suggest */
   caveats: string[]
   /** nodes that were not seen as primary; absent if no primary was seen */
@@ -65,12 +65,12 @@ export type NotChecked = {
 } & ({ check: string; title?: string } | { assertion: string })
 
 /** Whether `--strict` refuses a run, and an acceptance report accepts it only with reservations. */
-export function leavesOut({ notChecked, noLimit, skipped = [] }: Scope & Partial<RunScope>): boolean {
-  return lacking(notChecked).length + noLimit.length + skipped.length > 0
+export function leavesOut({ notChecked, skipped = [] }: Scope & Partial<RunScope>): boolean {
+  return lacking(notChecked).length + skipped.length > 0
 }
 
 /**
- * `7 checks passed (no split brain), 9 not checked (data loss, …); no limit set for the 540 s outage`.
+ * `7 checks passed (no split brain), 9 not checked (data loss, …)`.
  * `notTestedLines` has what does not apply or is exempt.
  */
 export function sayScope(scope: Scope & Partial<RunScope>): string {
@@ -91,7 +91,7 @@ export function sayScope(scope: Scope & Partial<RunScope>): string {
     .map(([number, state], index) => `${index === 0 ? count(number, 'check') : number} ${state}`)
   const lost = hasAcceptedLoss(scope) ? ['data was lost within the limit'] : []
   const fixed = absent > 0 ? [`${count(absent, 'expected failure')} did not occur`] : []
-  return [counts.join(', ') || 'nothing was checked', ...fixed, ...lost, ...sayGaps(scope)].join('; ')
+  return [counts.join(', ') || 'nothing was checked', ...fixed, ...lost, ...saySkipped(scope)].join('; ')
 }
 
 /** A headline claims nothing that another of its parts, or a check without a pass, could contradict. */
@@ -109,21 +109,7 @@ function hasAcceptedLoss({ tolerances }: Scope): boolean {
 export function sayLeftOut(scope: Scope & Partial<RunScope>): string {
   const notChecked = lacking(scope.notChecked)
   const checks = notChecked.length > 0 ? [`${notChecked.length} not checked (${sayTopics(notChecked)})`] : []
-  return [...checks, ...sayGaps(scope)].join('; ')
-}
-
-/** `no limit set for the 540 s outage` */
-export function sayNoLimit({ noLimit }: Scope): string {
-  const longest = roughly(Math.max(0, ...noLimit.map(({ ms }) => ms)))
-  const number = noLimit.length
-  if (noLimit.every(({ onlyReads }) => onlyReads))
-    return message('reason.no-limit-for-reads', 'no limit set for reads, which failed for up to {longest}', { longest })
-  return number === 1
-    ? message('reason.no-limit-for-one', 'no limit set for the {longest} outage', { longest })
-    : message('reason.no-limit-for-several', 'no limit set for {number} outages of up to {longest}', {
-        number,
-        longest,
-      })
+  return [...checks, ...saySkipped(scope)].join('; ')
 }
 
 export function expectedThat(result: ExpectedResult['result'], { expectedFailures = [] }: Scope): ExpectedResult[] {
@@ -146,14 +132,22 @@ export function notCheckedTitle(item: NotChecked): string {
 
 /**
  * The verdicts that count. If the target lacks what a check needs, or the scenario gives it nothing to judge, an
- * assertion that passes under the check's name does not make it a passed check.
+ * assertion that passes under the check's name does not make it a passed check. Nor does an outage without a limit.
  */
 export function checkedIn<V extends Pick<CheckVerdict, 'check' | 'verdict'>>(
   view: Pick<ScenarioHead, 'begin'>,
   verdicts: V[],
 ): V[] {
   const unseen = [...(view.begin?.unseen ?? []), ...(view.begin?.inapplicable ?? [])]
-  return verdicts.filter(({ check, verdict }) => verdict !== 'pass' || !unseen.some(one => one.check === check))
+  const leftOut = [...unseen.map(({ check }) => check), ...checksWithoutLimit(view.begin)]
+  return verdicts.filter(({ check, verdict }) => verdict !== 'pass' || !leftOut.includes(check))
+}
+
+/** Only in runs of version 1. */
+function unlimitedIn({ begin, hasFault }: ObservedScenario): { check: string; why: string }[] {
+  const why = message('reason.no-outage-limit', 'no outage limit was set')
+  const due = [...(begin?.promises ?? []), ...(hasFault ? [storedId('check', 'outage-within-limit')] : [])]
+  return checksWithoutLimit(begin).flatMap(check => (due.includes(check) ? { check, why } : []))
 }
 
 /** Only in runs of version 1. */
@@ -190,27 +184,12 @@ export function scopeOf(
     ...(sparedProxies.length > 0 && { sparedProxies }),
     notChecked: [...notChecked, ...durability],
     ...(exemptions.length > 0 && { exemptions: withTitles(exemptions, checks) }),
-    noLimit: outagesWithoutLimit(view).map(outage => ({ ...where, ...outage })),
     caveats: [
       ...view.caveats,
       ...(recoveryMs > 0 ? ['no limit set for the time from a heal to a healthy cluster'] : []),
       ...(view.outline.some(event => event.type === 'step' && event.repeated) ? [watchedOnce] : []),
     ],
   }
-}
-
-/** At most one for each fault. Its longest outage may be a write stall that has a limit, while its reads have none. */
-function outagesWithoutLimit(view: ObservedScenario): Scope['noLimit'] {
-  const { outages = [], sightings = [] } = view.measures
-  const mayLackLimit = view.bounds.readGapMs === undefined || view.begin?.disruptions ? sightings : []
-  const ofAllClients = mayLackLimit.filter(({ affects }) => affects !== undefined).toSorted((a, b) => b.ms - a.ms)
-  return outages.flatMap(longest => {
-    const ofFault = [longest, ...ofAllClients.filter(({ id }) => id === longest.id)]
-    const found = ofFault.find(outage => outage.ms > 0 && limitOf(outage, view).unbounded)
-    if (!found) return []
-    const { fault, node, ms, affects } = found
-    return { fault, node, ms, ...(affects === 'reads' && longest.limitName === 'writeStallMs' && { onlyReads: true }) }
-  })
 }
 
 function ruledOutAmong(passed: Topic[]): Pick<Scope, 'ruledOut'> {
@@ -226,7 +205,6 @@ export function countedScope(verdicts: CheckVerdict[], known: readonly Tolerance
     failed: having('fail'),
     undecided: having('unknown'),
     notChecked: [],
-    noLimit: [],
     caveats: [],
     tolerances: verdicts.flatMap(({ check, tolerances = [] }) =>
       tolerances.map(name => ({ ...toleranceNamed(name, known), check })),
@@ -256,7 +234,6 @@ export function combinedScope(scopes: Scope[]): Scope {
     notChecked: scopes.flatMap(({ notChecked }) => notChecked),
     ...(exemptions.length > 0 && { exemptions }),
     ...(expectedFailures.length > 0 && { expectedFailures }),
-    noLimit: scopes.flatMap(({ noLimit }) => noLimit),
     caveats: [...new Set(scopes.flatMap(({ caveats }) => caveats))],
     tolerances: [...new Map(tolerances.map(one => [`${one.check} ${one.name}`, one])).values()],
   }
@@ -313,6 +290,7 @@ function notCheckedIn(
     }),
     ...steps.map(step => ({ check: step.check ?? '', ...reasonOf(step) })),
     ...without.map(check => ({ check, why: 'left out with --without' })),
+    ...unlimitedIn(view),
   ].filter(({ check }) => !judged.has(check) && !isServiceId(check))
   return [
     ...untestedIn(view.run?.target).map(({ id, why, notApplicable }) => ({
@@ -353,10 +331,6 @@ export function sayTopics(notChecked: NotChecked[]): string {
   return sayFirst(topicsOf(notChecked, notCheckedName))
 }
 
-function sayGaps(scope: Scope & Partial<RunScope>): string[] {
-  const { noLimit, skipped = [] } = scope
-  return [
-    ...(skipped.length > 0 ? [`${count(skipped.length, 'scenario')} skipped`] : []),
-    ...(noLimit.length > 0 ? [sayNoLimit(scope)] : []),
-  ]
+function saySkipped({ skipped = [] }: Scope & Partial<RunScope>): string[] {
+  return skipped.length > 0 ? [`${count(skipped.length, 'scenario')} skipped`] : []
 }

@@ -11,7 +11,7 @@ export interface Case {
   endpoints: 'shared' | 'per-node'
   timing: Timing
   noise: Noise
-  /** in ms */
+  /** In ms. A run needs an outage limit, so the default for that is `longestOutageMs`. */
   limits: Partial<Record<Limit, number>>
   /** Default: a partitioned primary steps down before the failover, and the target file guarantees that. */
   claims?: StaleClaims
@@ -63,3 +63,6 @@ export function plainCase(scenario: string, changes: Partial<Case> = {}): Case {
 }
 
 export const plainTiming: Timing = { failoverMs: 6000, demotionMs: 3000, bootMs: 4000, rejoinMs: 2000 }
+
+/** Longer than the model's slowest failover. */
+export const longestOutageMs = 330_000

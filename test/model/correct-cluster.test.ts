@@ -24,7 +24,7 @@ test.each(scenarioIds)('a correct cluster passes %s', async id => {
       !defect &&
       interruptAtMs === undefined &&
       timing.rejoinMs < 10_000 &&
-      // Without a limit, a pair's standby gets five minutes to take over.
+      // With a long limit, a pair's standby gets five minutes to take over.
       !(topology === 'pair' && hasTrait(id, 'partition')),
   )
   expect(finding).toEqual(passes)
@@ -41,7 +41,7 @@ test('an active node that restores the quorum may take longer to catch up than a
   expect(await examine(plainCase('any/two-node-failure', { topology: 'active-active', ...slow }))).toEqual(passes)
 })
 
-test('a failover of five minutes passes if no limit is set', async () => {
+test('a failover of five minutes passes if the limit allows it', async () => {
   const timing = { ...plainTiming, failoverMs: 300_000 }
   expect(await examine(plainCase('any/primary-services-killed', { timing }))).toEqual(passes)
 })

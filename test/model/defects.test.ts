@@ -12,11 +12,13 @@ const fails = { outcome: 'right', why: expect.stringContaining('): fail (') }
 
 test.each(Object.keys(defects))('the defect %s fails', async kind => {
   // Without limits, Haywire waits ten minutes for a cluster that is stuck.
-  expect(await examineFirst(({ defect, limits }) => defect?.kind === kind && 'outage' in limits)).toMatchObject(fails)
+  expect(await examineFirst(({ defect, limits }) => defect?.kind === kind && 'convergence' in limits)).toMatchObject(
+    fails,
+  )
 })
 
 test.each(Object.entries(knownCases))('the run fails if %s', async (_, given) => {
-  expect(await examine(given, [])).toMatchObject(fails)
+  expect(await examine(given, false)).toMatchObject(fails)
 })
 
 test.each(['second-outage', 'second-primary'] as const)('tighter limits do not let a %s pass', async kind => {

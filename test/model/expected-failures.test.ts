@@ -93,7 +93,7 @@ function withoutFailover(scenario: string, check: string[], limits = {}) {
   return simulate(plainCase(scenario, { defect, limits, expectedFailures }))
 }
 
-test('an expected outage without a limit does not end its scenario', async () => {
+test('an expected outage with a long limit does not end its scenario', async () => {
   const { exitCode, results, notChecked } = await withoutFailover(killed, outageChecks)
   expect([exitCode, results[0]?.verdict, results[0]?.endedEarly]).toEqual([0, 'fail', undefined])
   expect(notChecked).not.toContain('no-data-loss')
@@ -109,14 +109,14 @@ test('after an expected write stall, the fault is kept until the outage of reads
 })
 
 test('a step that needs the service does not wait for an expected outage a second time', async () => {
-  const { exitCode, events } = await withoutFailover('any/disk-stall', outageChecks)
+  const { exitCode, events } = await withoutFailover('any/disk-stall', outageChecks, { outage: 600_000 })
   expect(exitCode).toBe(0)
   expect(events.find(event => event.type === 'fault' && event.phase === 'healed')?.t).toBeLessThan(700_000)
 })
 
 test("a shorter wait after an expected outage does not pass the fault's deadline", async () => {
   const scenario = join(import.meta.dirname, 'scenarios/wait-after-hold.ts')
-  const { exitCode, events } = await withoutFailover(scenario, outageChecks)
+  const { exitCode, events } = await withoutFailover(scenario, outageChecks, { outage: 600_000 })
   expect(events.find(event => event.type === 'fault' && event.phase === 'healed')?.t).toBeLessThan(700_000)
   expect(exitCode).toBe(0)
 })

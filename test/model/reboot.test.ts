@@ -11,13 +11,6 @@ test.for<[string, string, Partial<Case>, string, string?]>([
   ['watched', 'with a failover', { timing: slow }, 'pass'],
   [
     'primary',
-    'no failover in 45 s',
-    { timing: { ...slow, failoverMs: 90_000 } },
-    'inconclusive',
-    'write-stall-within-limit',
-  ],
-  [
-    'primary',
     'no failover within a limit for writes',
     { timing: { ...slow, failoverMs: 90_000 }, endpoints: 'per-node', limits: { writeStall: 60_000 } },
     'pass',
@@ -29,18 +22,10 @@ test.for<[string, string, Partial<Case>, string, string?]>([
     'fail',
     'write-stall-within-limit',
   ],
-  [
-    'primary',
-    'no failover, and a limit only for writes behind a VIP',
-    { timing: { ...slow, failoverMs: 90_000 }, limits: { writeStall: 60_000 } },
-    'inconclusive',
-    'outage-within-limit',
-  ],
   ['moves', 'without a failover', { timing: quick, limits: { outage: 30_000 } }, 'fail', 'primary-takes-over'],
 ])('%s, %s', async ([plan, , changes, expected, check]) => {
   const { verdict, results } = await simulate(plainCase(`plans/reboot/${plan}`, changes))
-  const wanted = expected === 'inconclusive' ? 'unknown' : expected
-  const decisive = results[0]?.checks.flatMap(({ name, outcome }) => (outcome === wanted ? name : []))
+  const decisive = results[0]?.checks.flatMap(({ name, outcome }) => (outcome === expected ? name : []))
   expect(verdict).toBe(expected)
   expect(decisive).toContain(check ?? 'cluster-converges')
 })

@@ -18,11 +18,8 @@ test('the same case gives the same history', async () => {
   expect(second.events).toEqual(first.events)
 })
 
-test.for([
-  [{}, 4],
-  [{ outage: 30_000, writeStall: 30_000 }, 0],
-])('with --strict and the limits %j, the exit code is %i', async ([limits, exitCode]) => {
-  expect((await simulate(plainCase('any/primary-power-loss', { strict: true, limits }))).exitCode).toBe(exitCode)
+test('a run that leaves nothing out passes with --strict', async () => {
+  expect((await simulate(plainCase('any/primary-power-loss', { strict: true }))).exitCode).toBe(0)
 })
 
 test.for([

@@ -34,7 +34,8 @@ compose: compose.yaml
 nodes: [{ service: web }]
 endpoints:
   web: { url: 'http://NODE:8000/', headers: { X-Token: 'env:WEB_TOKEN', X-Key: 'file:${folder}/key' } }
-onNodes: { isPrimary: 'true', healthCheck: 'true' }`,
+onNodes: { isPrimary: 'true', healthCheck: 'true' }
+limits: { outage: 10min }`,
   'pause.ts': `import { scenario } from 'haywire'
 import { pauseProcess } from 'haywire/faults'
 export default scenario({ title: 'The server is paused', disruption: { failure: 'degraded' } }, async t => {

@@ -84,5 +84,6 @@ function withoutCluster({ nodes, power, capabilities }: Target): string {
     system: 'described',
     endpoints: { web: { url: `http://${nodes[1]?.addresses.public}:8090/`, expect: 'up' } },
     onNodes: { isPrimary: `test "$(hostname)" = ${nodes[0]?.name}`, healthCheck: 'true' },
+    limits: { outage: '60s' },
   })}`
 }

@@ -43,7 +43,7 @@ const test = base.extend<{ t: ScenarioContext }>({
     target: {
       endpoints: { web: 'http://NODE:8000/' },
       onNodes: { isPrimary: 'true', healthCheck: 'true' },
-      limits: { recoveryWatch: '1s', cpuWait: '1s' },
+      limits: { outage: '60s', recoveryWatch: '1s', cpuWait: '1s' },
     },
     disruption: { failure: 'degraded' },
     out,

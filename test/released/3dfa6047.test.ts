@@ -10,12 +10,18 @@ import { buildProgram } from '../../app/cli/program.ts'
 import { projectRoot } from '../../app/project.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { unpack } from './archive.ts'
-import { faultsOf, haywire, listedBy, missing, resultsOf, targetAt, usagesOf } from './observe.ts'
+import { faultsOf, haywire, listedBy, missing, resultsOf, targetAt, usagesOf, type Results } from './observe.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-released-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 unpack('3dfa6047/fixtures.tar.gz', folder)
 const { plans, runs, usages, listed } = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'))
+const outageCheck = 'outage-shorter-than-bound'
+/** These checks had no limit, so their passes count as not checked. */
+const unlimited: Record<string, string[]> = {
+  'runs/recording': [outageCheck],
+  'runs/data-loss': [outageCheck, 'writes-stall-shorter-than-bound'],
+}
 const byTarget = Object.groupBy(plans, ({ target }) => target)
 const found = (pattern: string): string[] => globSync(pattern, { cwd: folder }).toSorted()
 
@@ -71,7 +77,7 @@ test('`judge --check` accepts every check id', () => {
       ids,
       JSON.parse(stdout).map(({ check }) => check),
     ),
-  ).toEqual([])
+  ).toEqual([outageCheck]) // This run had no outage limit.
 })
 
 test('every fault id finds its kind, which healing an old journal relies on', () => {
@@ -79,5 +85,18 @@ test('every fault id finds its kind, which healing an old journal relies on', ()
 })
 
 test.each(Object.keys(runs))('%s keeps its verdicts and JUnit names', run => {
-  expect(resultsOf(projectRoot, join(folder, run))).toEqual(runs[run])
+  const now = resultsOf(projectRoot, join(folder, run))
+  const unchecked = unlimited[run] ?? []
+  expect(now.verdicts.filter(line => unchecked.some(check => line.includes(check)))).toEqual([])
+  expect(without(unchecked, now)).toEqual(without([...unchecked, 'outage limit'], runs[run]))
 })
+
+/** Leaves out these checks, and the marks of those that are skipped. */
+function without(checks: string[], { status, verdicts, junit }: Results): Results {
+  const isKept = (line = ''): boolean => !checks.some(check => line.includes(check))
+  return {
+    status,
+    verdicts: verdicts.filter(isKept),
+    junit: junit.filter((line, index) => isKept(line === 'skipped' ? junit[index - 1] : line)),
+  }
+}

@@ -69,8 +69,14 @@ export function listedBy(root: string): Record<string, string[][]> {
   }
 }
 
+export interface Results {
+  status: number | null
+  verdicts: string[]
+  junit: string[]
+}
+
 /** The verdicts of `judge`, and the names and results in the JUnit file that `report` writes. */
-export function resultsOf(root: string, run: string): object {
+export function resultsOf(root: string, run: string): Results {
   const { status, stdout } = haywire(root, 'judge', run)
   const { junit } = JSON.parse(haywire(root, 'report', run, '--json').stdout)
   const tags = readFileSync(junit, 'utf8').matchAll(/<(testsuite|testcase|failure|error|skipped)\b([^>]*)>/g)

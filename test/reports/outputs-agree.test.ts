@@ -164,7 +164,8 @@ test('every output has the same outage', async () => {
 })
 
 describe('a pass that leaves something out', () => {
-  const scope = '1 check passed, 1 not checked (data loss); no limit set for the 4 s outage'
+  const scope = '1 check passed, 2 not checked (data loss, outage)'
+  const skipped = [dataLoss, 'outage-shorter-than-bound']
 
   test('says so everywhere, and JUnit and Allure show it as skipped', async () => {
     const folder = recordRun({ sparse: true })
@@ -172,21 +173,22 @@ describe('a pass that leaves something out', () => {
     expect(await ran(judgeCommand(), folder)).toMatchObject({ code: 0, stderr: expect.stringContaining(scope) })
     for (const file of ['report.html', 'junit.xml']) expect(read(folder, file)).toContain(scope)
     expect(consoleOf(folder)).toContain(`PASSED: ${scope}\n`)
-    expect(runJson(folder)).toMatchObject({ verdict: 'pass', scope: { passed: 1, notChecked: [{ check: dataLoss }] } })
-    expect(await acceptanceReportIn(folder)).toContain('Checks: 1 passed, 0 failed, 0 inconclusive, 1 not checked.')
+    expect(runJson(folder)).toMatchObject({
+      verdict: 'pass',
+      scope: { passed: 1, notChecked: skipped.map(check => ({ check })) },
+    })
+    expect(await acceptanceReportIn(folder)).toContain('Checks: 1 passed, 0 failed, 0 inconclusive, 2 not checked.')
     expect((await dashboardOf(folder)).end).toMatchObject({
-      checks: { passed: 1, notChecked: 1 },
+      checks: { passed: 1, notChecked: 2 },
       reasons: [
         expect.stringMatching(/^Requirements not run: SSM-01, /),
-        'Not checked: “No data loss”.',
-        'Measured without a limit: no limit set for the 4 s outage',
+        'Not checked: “No data loss”, “Outage duration”.',
       ],
     })
-    const skipped = [dataLoss, 'outage limit']
     const cases = [...read(folder, 'junit.xml').matchAll(/<testcase name="([^"]+)".*\n *<skipped/g)]
     expect(cases.map(([, name]) => name)).toEqual(skipped)
     const results = allureResults(folder).filter(({ status }) => status === 'skipped')
-    expect(results.map(({ name }) => name).sort()).toEqual(['no-data-loss', 'outage limit'])
+    expect(results.map(({ name }) => name).sort()).toEqual(['no-data-loss', 'outage-within-limit'])
   })
 
   test('exits 4 with --strict', async () => {

@@ -161,15 +161,14 @@ function damageBy({ destroys, needs }: CatalogueEntry): string {
   return `${damage}. That cannot be undone.`
 }
 
-/** The limits that the user or a preset has set, and whether the outage has one. */
+/** The outage limit, and the others that the user or a preset has set. */
 function limitsOf(target: Target, scenario: CatalogueEntry): string[] {
   const { bounds: limits, boundSources: sources } = limitsFor(scenario, target)
   return Object.entries(limits)
-    .filter(([id]) => id === 'outageMs' || (id in target.bounds && sources[id] !== nobodyStates))
-    .map(([id, limit]) =>
-      sources[id]?.startsWith(nobodyStates)
-        ? `${limitName(id)} is measured without a limit`
-        : `${limitName(id)} ${formatAmount(limit, limitUnit(id))}${sources[id] === setByPreset ? ' from the preset' : ''}`,
+    .filter(([id]) => (id === 'outageMs' || id in target.bounds) && !sources[id]?.startsWith(nobodyStates))
+    .map(
+      ([id, limit]) =>
+        `${limitName(id)} ${formatAmount(limit, limitUnit(id))}${sources[id] === setByPreset ? ' from the preset' : ''}`,
     )
 }
 

@@ -15,6 +15,8 @@ import { readTargetText } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 import { askServices } from './ask-services.ts'
 import { offerPreset, offerPresetOfMode, processesOn, softwareKeys } from './preset.ts'
+import { setup } from '../../../harness/systems/generic/setup.ts'
+import { askOutageLimit } from './outage-limit.ts'
 import { askWorkload } from './workload.ts'
 import { addWhatRuns, membersOf } from './what-runs.ts'
 import { writeTested } from './write-tested.ts'
@@ -83,6 +85,7 @@ export async function newFromCompose(
   await offerPresetOfMode(answers, { processes: await processesOn(access, signal), offered: detailsOf }, say)
   const hasPreset = answers.get('extends') !== undefined
   if (hasPreset && !hadPreset) await askWorkload(answers, request)
+  await askOutageLimit(answers, setup, say)
   const notes = await addWhatRuns(answers, members, project)
 
   const advice =

@@ -16,6 +16,8 @@ import { readTargetText } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 import { offerPreset, softwareKeys } from './preset.ts'
 import { missingKeysOf, shortYaml } from './short-file.ts'
+import { setup } from '../../../harness/systems/generic/setup.ts'
+import { askOutageLimit } from './outage-limit.ts'
 import { askWorkload } from './workload.ts'
 import { haywireCommand } from '../../../harness/host/installation.ts'
 
@@ -50,6 +52,7 @@ export async function newFromKubernetes(
     answers.set('endpoints.main', await answers.text('URL that clients use', '--set endpoints.main=URL', usual))
     answers.requireAll()
   }
+  await askOutageLimit(answers, setup, say)
   await askWorkload(answers, { allowed: workload, thing: 'record', head: { name, system: 'generic' } })
 
   const { extends: _preset, kubernetes: _place, ...own } = answers.content

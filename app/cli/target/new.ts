@@ -4,7 +4,6 @@ import { basename, extname } from 'node:path'
 import { Command } from 'commander'
 import { stringify } from 'yaml'
 import { ExitError, exitCodes } from '../../exit.ts'
-import { readAmount } from '../../input/amounts.ts'
 import { readTargetText } from '../../targets/target-file.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import type { System } from '../../../harness/systems/contract/system.ts'
@@ -15,6 +14,7 @@ import { newFromCompose } from './from-compose.ts'
 import { newFromKubernetes, type KubernetesOptions } from './from-kubernetes.ts'
 import { meetInventory, type InventoryOptions } from './inventory.ts'
 import { meetNodes, type NodeOptions } from './nodes.ts'
+import { askOutageLimit } from './outage-limit.ts'
 import { askPower } from './power.ts'
 import { inheritPreset, offerPresetOverSsh, softwareKeys } from './preset.ts'
 import { askWorkload } from './workload.ts'
@@ -140,7 +140,7 @@ export async function newTarget(
   if (inventory === undefined) await findRoot(answers, options.root, say)
   await trustPages(system, answers, path.slice(0, -extname(path).length || undefined), say)
   await askPower(answers)
-  await askLimit(answers, say)
+  await askOutageLimit(answers, system.setup, say)
   const { thing = 'thing' } = system.allWrites[0] ?? {}
   await askWorkload(answers, { allowed: options.workload, thing })
   await askTopics()
@@ -156,19 +156,6 @@ export async function newTarget(
   say('\nTesting the new target file:')
   const notes = [...answers.variables].map(variable => `set      export ${variable}=…`)
   await writeTested(target, { path, text, notes }, say)
-}
-
-/** Vendors rarely state an outage limit, but the user's contract may. */
-async function askLimit(answers: Answers, say: (line: string) => void): Promise<void> {
-  if (!answers.asker || answers.effective('limits.outage') !== undefined) return
-  const noLimit = 'no limit'
-  for (;;) {
-    const answer = await answers.asker.ask('Longest acceptable outage after a failure (30s, 5min)', noLimit)
-    if (answer === noLimit || answer === '') return
-    const read = readAmount(answer, 'ms')
-    if ('amount' in read) return answers.set('limits.outage', answer)
-    say(`  ${read.mistake}`)
-  }
 }
 
 async function askSystem(answers: Answers, asked: string | undefined): Promise<System> {

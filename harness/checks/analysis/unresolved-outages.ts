@@ -2,21 +2,19 @@
 // runner waits for them, and no check passes one that lasted until a heal.
 import type { Check, ScenarioView } from '../../check.ts'
 import { sayObserver } from '../../presentation.ts'
-import { limitName } from '../../target/limit-names.ts'
 import { sayMs } from '../../time/duration.ts'
-import { briefFault, settlesMs, briefFaultMs } from '../tolerances/outages.ts'
+import { briefFault, settlesMs } from '../tolerances/outages.ts'
 import { couldHaveServed, lastingFaultsOf, wasBrief } from './ability-to-serve.ts'
 import type { EndpointAnalysis } from './availability.ts'
 import { isNormalIn, isShardServedIn, partialOutagesOf } from './interruption-groups.ts'
 import { evidenceOf } from './evidence.ts'
 import { ended, healBegan, describeFault, type FaultTimeline, isReboot } from './faults.ts'
-import { finding, gap, violation, type Finding, type Findings } from './findings.ts'
-import { atTime, isSetByTarget, isStated } from './format.ts'
+import { gap, violation, type Finding, type Findings } from './findings.ts'
+import { atTime } from './format.ts'
 import { probeStreams, type Stream } from './streams.ts'
 import { usualGapMs } from './endpoint-probes.ts'
 import type { TimeWindow } from './windows.ts'
 import { latestStartOf, outagesAmong, type Stalls } from './write-stalls.ts'
-import { phaseAt } from './phases.ts'
 
 /** A time in which all clients of one kind, or a share of them, were not served. */
 export interface ClientOutage extends TimeWindow {
@@ -96,7 +94,7 @@ export function withUnresolved(view: ScenarioView, outages: ClientOutage[], find
   return {
     ...findings,
     tolerated: [...(findings.tolerated ?? []), brief.length > 0 && findings.broken.length === 0 && briefFault],
-    broken: findings.broken.map(one => (overdue && one === missed ? neverRecovered(view, one, overdue) : one)),
+    broken: findings.broken.map(one => (one === missed ? neverRecovered(one) : one)),
     missing: [...findings.missing, ...cutShort.map(healedTooEarly)],
   }
 }
@@ -115,13 +113,12 @@ interface HealedOutage extends ClientOutage {
   healed: number
 }
 
-/** A node's return from a reboot is no repair by Haywire, so a stated limit is enough to judge that outage. */
+/** A node's return from a reboot is no repair by Haywire, so the limit is enough to judge that outage. */
 function endedByHeals(view: ScenarioView, outages: ClientOutage[]): HealedOutage[] {
   return lastingFaultsOf(view)
-    .filter(fault => !fault.cutShort && ended(fault) < Infinity)
+    .filter(fault => !fault.cutShort && !isReboot(fault) && ended(fault) < Infinity)
     .flatMap(fault => outages.map(outage => ({ ...outage, fault, healed: healBegan(fault) })))
-    .filter(({ fault, limit }) => !isReboot(fault) || !(isStated(view, 'outageMs') || isSetByTarget(view, limit)))
-    .filter(one => beganBeforeHeal(one) && (lastedUntilHeal(view, one) || lastedThroughReboot(view, one)))
+    .filter(one => beganBeforeHeal(one) && lastedUntilHeal(view, one))
     .filter(({ from, healed }) => couldHaveServed(view, { from, to: healed }))
 }
 
@@ -137,32 +134,17 @@ function lastedUntilHeal(view: ScenarioView, { to, errorMs, healed }: HealedOuta
   return to >= healed && !evidenceOf(view).steps.some(({ t, outcome }) => outcome === 'pass' && inDoubt(t))
 }
 
-/** A rebooted node may serve again before it takes logins, which is when its fault ends. */
-function lastedThroughReboot(view: ScenarioView, { from, to, fault, healed }: HealedOutage): boolean {
-  if (!isReboot(fault) || to - Math.max(from, fault.began) < briefFaultMs) return false
-  return (phaseAt(view, fault.began).episode?.failedOver ?? Infinity) > healed
-}
-
 function overlap(one: TimeWindow, other: TimeWindow): boolean {
   return one.from < other.to && other.from < one.to
 }
 
-function neverRecovered(view: ScenarioView, missed: Finding, { limit, fault }: HealedOutage): Finding {
-  if (isReboot(fault)) return missed
+function neverRecovered(missed: Finding): Finding {
   const { expected = '', observed = '' } = missed.parts ?? {}
-  const advice = isStated(view, limit) ? '' : ` (set \`limits.${limitName(limit)}\` to wait a shorter or longer time)`
-  const explained = `${observed}; the cluster did not recover by itself before Haywire healed the fault${advice}`
+  const explained = `${observed}; the cluster did not recover by itself before Haywire healed the fault`
   return { ...missed, ...violation(expected, explained, ...missed.at) }
 }
 
-function healedTooEarly({ seenBy, from, to, fault, healed }: HealedOutage): Finding {
-  if (isReboot(fault))
-    return finding(
-      `the cluster did not serve without ${fault.node}: ${seenBy} failed for ${sayMs(to - from)}, until ` +
-        `that node was back from its reboot. Set \`limits.outage\` to say whether that is acceptable`,
-      from,
-      healed,
-    )
+function healedTooEarly({ seenBy, from, fault, healed }: HealedOutage): Finding {
   return gap(
     'failover',
     `it is unknown whether the cluster recovers by itself: ${seenBy} had been failing for ` +

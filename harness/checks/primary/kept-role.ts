@@ -12,7 +12,7 @@ import { during } from '../analysis/sorted.ts'
 import { membersIn } from '../analysis/votes.ts'
 import type { TimeWindow } from '../analysis/windows.ts'
 
-/** Without `limits.outage`, a standby that has not taken over by then never does. */
+/** Whatever the outage limit, a standby that has not taken over by then never does. */
 const slowestTakeoverMs = 300_000
 
 /** For a scenario in which no node took over: why that is right, or else which edit would settle it. */
@@ -28,7 +28,7 @@ export function keptRoleOf(view: ScenarioView, spans: Span[]): { rightly?: Findi
     return {
       advice:
         `. The partition lasted ${sayMs(Math.max(0, lastedMs))}, and a standby may wait for ${sayMs(neededMs)}. ` +
-        'If yours never waits that long, set `limits.outage`',
+        'If yours never waits that long, lower `limits.outage`',
     }
   if (!wasNoticed(view, { from: partition.began, to: healBegan(partition) }))
     return {

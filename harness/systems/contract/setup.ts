@@ -2,6 +2,7 @@
 import type { Access } from '../../access.ts'
 import type { KeptBrowser } from '../../access/browser/browser.ts'
 import type { Target } from '../../target/target.ts'
+import type { Duration } from '../../time/duration.ts'
 
 export interface Setup<T extends Target = Target> {
   /** the user name with which an administrator logs in to a node */
@@ -12,6 +13,8 @@ export interface Setup<T extends Target = Target> {
   networks: readonly [string, ...string[]]
   /** if the system never has two nodes: what the owner of such a pair should do */
   pairAdvice?: string
+  /** the `limits.outage` that is suggested for a target file */
+  usualOutage: Duration
   /** the system's own part of a target file */
   asks: readonly SetupQuestion<T>[]
   /** optional groups of questions, which the user chooses from a list */

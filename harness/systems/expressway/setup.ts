@@ -10,6 +10,8 @@ import type { ExpresswayTarget } from './target.ts'
 import { Unreadable } from '../../unreadable.ts'
 
 export const setup: Setup<ExpresswayTarget> = {
+  // A reboot takes about 5 min.
+  usualOutage: '6min',
   user: 'admin',
   entries: [undefined],
   networks: ['public'],

@@ -1,5 +1,5 @@
-// The default limits of a generic cluster. No document says how long its failover may take, so a failover fails only if
-// it exceeds a limit in the target file or never ends. What must never happen has a limit of zero.
+// The default limits of a generic cluster. Its target, test plan or preset has to limit the outage.
+// What must never happen has a limit of zero.
 import { briefFaultMs } from '../../checks/tolerances/outages.ts'
 import { atLeast } from '../../time/duration.ts'
 import {

@@ -116,6 +116,7 @@ const asks: SetupQuestion<GenericTarget>[] = [
 ]
 
 export const setup: Setup<GenericTarget> = {
+  usualOutage: '60s',
   user: 'root',
   entries: [undefined],
   networks: ['public'],

@@ -61,6 +61,7 @@ const licensingQuestions: SetupQuestion<SsmTarget>[] = [
 ]
 
 export const setup: Setup<SsmTarget> = {
+  usualOutage: '90s',
   user: 'admin',
   entries: [undefined, 'onprem-console'],
   networks: ['public', 'heartbeat'],

@@ -41,7 +41,7 @@ export const outageWithoutMajority: ScenarioLimit = {
     "boot 5 s, consul join and election 5 s, session expiry 6 s, lock-delay 6 s, z's polling 1 s, VM start 3 s: 26 s, plus a margin for a busy test host",
   real: {
     limit: 900_000,
-    source: `${nobodyStates}: 5 min for a server to boot, 5 min for the VM and 5 min for its API`,
+    source: "5 min for a server to boot, and the vendor's tests allow 5 min for the VM and 5 min for its API",
   },
 }
 /** The longest time without an acknowledged write during a failover. */

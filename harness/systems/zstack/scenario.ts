@@ -51,7 +51,6 @@ export function withDefaults(scenario: ZstackScenario): ZstackScenario {
   return {
     ...scenario,
     bounds: {
-      outageMs: outage,
       recoveryGapMs: recoveryGap,
       writeStallMs: limits.outageMs === outageWithoutMajority ? writeStallWithoutMajority : writeStall,
       viewsAgreeMs: viewsAgree,
@@ -64,6 +63,8 @@ export function withDefaults(scenario: ZstackScenario): ZstackScenario {
       diskGrowthMb: diskGrowth,
       ...Object.assign({}, ...checks.map(check => limitsOf[check])),
       ...limits,
+      // A scenario's shorter outage follows from a twin's timers.
+      outageMs: { ...outage, ...limits.outageMs },
     },
     needs: ['workload', ...needs],
     uses: ['recorder', ...uses],

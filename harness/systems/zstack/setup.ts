@@ -14,6 +14,8 @@ import { sayHosts } from './readings/results.ts'
 import type { ZstackTarget } from './target.ts'
 
 export const setup: Setup<ZstackTarget> = {
+  // As in the vendor's tests.
+  usualOutage: '10min',
   user: 'root',
   entries: [undefined],
   networks: ['management'],

@@ -2,7 +2,7 @@
 import { readTargetText } from '../../../app/targets/target-file.ts'
 import { generic } from '../../../harness/systems/generic/system.ts'
 import type { Target } from '../../../harness/target/target.ts'
-import type { Case } from '../case.ts'
+import { longestOutageMs, type Case } from '../case.ts'
 import { topologies } from '../cluster/topology.ts'
 import { replace } from './replace.ts'
 
@@ -68,7 +68,9 @@ export function targetOf({ topology, endpoints, limits, client, ...given }: Case
     notApplicable: Object.fromEntries(
       unmodelledChecks.filter(check => !guarantees.includes(check)).map(check => [check, 'it is not modelled']),
     ),
-    limits: Object.fromEntries(Object.entries(limits).map(([name, ms]) => [name, `${Math.round(ms)}ms`])),
+    limits: Object.fromEntries(
+      Object.entries({ outage: longestOutageMs, ...limits }).map(([name, ms]) => [name, `${Math.round(ms)}ms`]),
+    ),
   }
   return readTargetText(Buffer.from(JSON.stringify(file)), 'model.yaml')
 }

@@ -11,7 +11,7 @@ import {
   type Arbitrary,
   type UniversalPlugin,
 } from 'fast-check'
-import type { Case } from '../case.ts'
+import { longestOutageMs, type Case } from '../case.ts'
 import type { Defect, DefectKind } from '../cluster/defects.ts'
 import type { Phase } from '../cluster/episode.ts'
 import type { Topology } from '../cluster/topology.ts'
@@ -97,7 +97,7 @@ function correctCase(drawn: Choices, fits: (scenario: string, topology: Topology
     endpoints,
     timing: { failoverMs, demotionMs, bootMs, rejoinMs },
     noise: { ...noise },
-    limits: hasLimits ? limits : {},
+    limits: hasLimits ? limits : { outage: Math.max(limits.outage, longestOutageMs) },
     strict,
   }
 }

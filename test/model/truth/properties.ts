@@ -4,7 +4,7 @@
 // - A tighter limit never turns a failure into a pass.
 // - Interrupted at any moment, the run heals everything.
 import { assert, asyncProperty } from 'fast-check'
-import type { Case } from '../case.ts'
+import { longestOutageMs, type Case } from '../case.ts'
 import { simulate, type Simulated } from '../simulate.ts'
 import { cases, drawing } from './cases.ts'
 import { truthOf } from './expected.ts'
@@ -47,7 +47,7 @@ export async function shrink(seed: number): Promise<string> {
 }
 
 function withTighterLimits(given: Case): Case {
-  const { outage = 600_000, convergence = 600_000 } = given.limits
+  const { outage = longestOutageMs, convergence = 600_000 } = given.limits
   return { ...given, limits: { ...given.limits, outage: outage - 1000, convergence: convergence - 1000 } }
 }
 
@@ -78,7 +78,7 @@ function comparedWithTruth(given: Case, run: Simulated): Conclusion {
   return run.verdict === 'fail' && fits ? { outcome: 'right', why } : wrong(why)
 }
 
-/** `--strict` makes a run inconclusive if a limit is missing. That must not hide a scenario's pass. */
+/** `--strict` makes a run inconclusive if something is left out. That must not hide a scenario's pass. */
 function passed({ verdict, results }: Simulated): boolean {
   return verdict !== 'fail' && results.every(result => result.verdict === 'pass' || result.verdict === 'skipped')
 }

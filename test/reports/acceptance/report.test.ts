@@ -226,7 +226,7 @@ test('a failed check of the whole run refuses, although every scenario passed', 
 
 test.each([
   ['left a check out', { unseen: [{ check: 'views-agree', why: 'no GUI' }] }, /^not checked: /],
-  ['had no limit', { boundSources: { outageMs: nobodyStates } }, /^no limit: no limit set for the 4\.3 s outage$/],
+  ['had no limit', { boundSources: { outageMs: nobodyStates } }, /^not checked: /],
 ])('a pass that %s is accepted with reservations', async (_, scenario, finding) => {
   const folder = made(join(temporaryFolder(), 'a'), 'pass', { scenario })
   expect(await decided([folder])).toEqual(['accepted with reservations', expect.stringMatching(finding)])

@@ -210,13 +210,10 @@ describe('the files', () => {
   })
 })
 
-test.each([
-  [true, 'Outage duration (no limit set)'],
-  [false, 'Outage duration'],
-])('an outage without a limit (%s) is listed as "%s"', async (sparse, listed) => {
+test.each([true, false])('the outage check is ticked unless a stored run had no limit (%s)', async sparse => {
   const passed = { ...splitBrain, check: 'outage-shorter-than-bound', scenario: 'ssm/cut', verdict: 'pass' }
   const [table] = checkList(await reportOn(recordRun({ sparse, more: [passed as HistoryEvent] })))
-  expect(rowsOf(table).flat()).toContain(listed)
+  expect(rowsOf(table).flat().includes('Outage duration')).toBe(!sparse)
 })
 
 test('a takeover that never happened is not ticked, and a planned outage is not denied', async () => {

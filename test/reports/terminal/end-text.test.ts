@@ -130,7 +130,7 @@ test('a failure says how many checks it left inconclusive, and why', () => {
   ])
 })
 
-test('a pass names what was not checked, suggests no limit, and counts no check twice', () => {
+test('a pass names what was not checked, also an outage without a limit, and counts no check twice', () => {
   const unseen = ['cluster-converges', 'no-acknowledged-record-lost'].map(check => ({ check, why: 'no command' }))
   const events: HistoryEvent[] = [
     runEvent,
@@ -140,6 +140,7 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
     ended,
     verdict('cluster-converges', 'pass', 'its one assertion held: healthy'),
     verdict('views-agree', 'pass', 'they agree'),
+    verdict('outage-shorter-than-bound', 'pass', 'the longest outage was 540 s'),
   ]
   const long: Glossary = {
     ...glossary,
@@ -148,31 +149,11 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
     caveats: caveatsOf,
   }
   expect(printed(events, { verdict: 'pass' }, long)).toEqual([
-    'PASSED: 1 check passed, 3 not checked (data loss, recovery, the page); no limit set for the 540 s outage',
+    'PASSED: 1 check passed, 4 not checked (data loss, outage, recovery, …)',
     'outage: 540.0 s ± 14 ms after power-off on a',
   ])
   const [scenario] = reportOf(events, judged(events, run('pass'), long), long).scenarios
   expect(scenario?.checks.map(({ name }) => name)).toEqual(['views-agree'])
-})
-
-test.each([
-  ['reads', {}, 'PASSED: 1 check passed; no limit set for reads, which failed for up to 38 s'],
-  ['reads', { readGapMs: 40_000 }, 'PASSED: 1 check passed'],
-  ['kept connections', {}, 'PASSED: 1 check passed; no limit set for the 38 s outage'],
-] as const)('behind a longer write stall with a limit, failed %s with the limits %j', (affects, ofReads, headline) => {
-  const bounds = { ...scenarioBegin.bounds, ...ofReads, writeStallMs: 60_000 }
-  const limited = { ...scenarioBegin, bounds, boundSources: { outageMs: nobodyStates } }
-  const events = [runEvent, limited, ...healed, ended, verdict('views-agree', 'pass', 'they agree')]
-  const stalled: Glossary = {
-    ...glossary,
-    measure: view => {
-      const [one] = glossary.measure(view).outages as [Outage]
-      const writes: Outage = { ...one, ms: 41_000, affects: 'writes', limitName: 'writeStallMs' }
-      const ofOneNode = { ...one, ms: 300_000 }
-      return { outages: [writes], sightings: [ofOneNode, { ...one, ms: 38_000, affects }, writes] }
-    },
-  }
-  expect(printed(events, { verdict: 'pass' }, stalled)[0]).toBe(headline)
 })
 
 test.for([

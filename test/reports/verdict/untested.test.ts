@@ -6,7 +6,7 @@ import { begin, ended, fault, judged, run, verdict } from '../literal.ts'
 
 const loss = { check: 'no-acknowledged-account-lost', title: 'No data loss', topic: 'data loss' }
 const failback = { check: 'no-automatic-failback', title: 'No failback', topic: 'failback' }
-const clean = { passed: 5, failed: 0, undecided: 0, notChecked: [], noLimit: [], caveats: [], tolerances: [] }
+const clean = { passed: 5, failed: 0, undecided: 0, notChecked: [], caveats: [], tolerances: [] }
 
 test.each([
   [{}, '5 checks passed (no data loss, no split brain)'],

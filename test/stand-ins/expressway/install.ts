@@ -178,6 +178,7 @@ const target = {
   workload: { prefix: 'hw', perSecond: 1, cleanUp: 'remove' },
   // Twice the time that it takes here: the product's own minutes would make a scenario last half an hour.
   limits: {
+    outage: '6min',
     replicationLag: `${2 * timings.synchronisationMs}ms`,
     alarmDelay: `${2 * timings.peerSilenceMs}ms`,
     cpuWait: '150ms',

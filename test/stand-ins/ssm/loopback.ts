@@ -60,7 +60,7 @@ export async function startOnLoopback(
     api: { account: 'Northwind Lab', client: { id: stored('id', client.id), secret: stored('secret', client.secret) } },
     workload: { prefix: 'hw', perSecond: 2, cleanUp: 'keep' },
     // The servers share this host's CPUs with Haywire.
-    limits: { cpuWait: '150ms' },
+    limits: { outage: '90s', cpuWait: '150ms' },
   }
   return Object.assign(starting.move(), { target })
 }

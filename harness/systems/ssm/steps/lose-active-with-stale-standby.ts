@@ -9,7 +9,7 @@ import { writeStall } from '../limits.ts'
 
 const why = message('exemption.stale-server', 'no server may serve while only the one with stale data is up')
 
-/** The scenario options that go with these steps. No server may serve, so the outage has no limit. */
+/** The scenario options that go with these steps. No server may serve, so the outage is not judged. */
 export const staleStandbyOptions: Omit<ProductOptions, 'system' | 'title'> = {
   needs: ['workload', 'recorder', 'root-shell', 'firewall', 'power'],
   checks: ['nothing-stale-promoted'],

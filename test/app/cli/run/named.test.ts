@@ -17,9 +17,9 @@ endpoints: { web: 'http://127.0.0.1:1/' }
 onNodes: { isPrimary: test -e /primary, healthCheck: test -e /healthy }
 `
 
-function targetFile(): string {
+function targetFile(limits = '{ outage: 30s }'): string {
   const file = join(temporaryFolder(), 'lab.yaml')
-  writeFileSync(file, target)
+  writeFileSync(file, `${target}limits: ${limits}`)
   return file
 }
 
@@ -40,4 +40,14 @@ test.for([
 test('`any` tells what it leaves out', async () => {
   const { stderr } = await ran(runCommand(), 'any', '--target', targetFile(), '--plan', '--json')
   expect(stderr).toContain('left out: any/rejoin-with-empty-disk')
+})
+
+test.each(['--plan', '--yes=named-test'])('without an outage limit, run %s only says what to add', async flag => {
+  const { code, stdout, stderr } = await ran(runCommand(), 'any/link-flaps', '--target', targetFile('{}'), flag)
+  expect([code, stdout]).toEqual([2, ''])
+  expect(stderr).toContain(
+    'no limit is set for an outage of named-test in any/link-flaps.\n' +
+      'Add the longest outage that your users can accept to the target file or the test plan:\n' +
+      '  limits: { outage: 60s }',
+  )
 })

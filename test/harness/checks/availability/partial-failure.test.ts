@@ -29,7 +29,11 @@ const demoted = [
 const limits = { outageMs: 20_000 }
 const flaky = { from: 0, to: 100, every: 10, refused: true as const }
 const partition = [{ effect: 'cut-apart' as const, node: 'n1', from: 10, to: 60 }]
-const briefly: Served = { limits, faults: [{ ...partition[0]!, to: 24 }], writeEveryMs: 1000 }
+const briefly: Served = {
+  limits: { ...limits, loadPerSecond: 1 / 3 },
+  faults: [{ ...partition[0]!, to: 24 }],
+  writeEveryMs: 1000,
+}
 const standbyLost: Served = { scenario: 'any/loss-of-another-node', eachNode: true, writeEveryMs: 1000 }
 
 test.each<[string, Served, failing: string[]]>([

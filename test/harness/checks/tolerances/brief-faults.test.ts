@@ -65,8 +65,8 @@ test.for<[string, ScenarioView, string[]]>([
 
 test.for([
   [40, 'unknown', 'state that the outage is expected (`service: may-stop` or `plannedOutage`)'],
-  [610, 'fail', 'did not recover by itself before Haywire healed the fault (set `limits.outage` to wait'],
-] as const)('after %i s without a limit, the result is %s and says what to do', ([seconds, verdict, advice]) => {
+  [610, 'fail', 'did not recover by itself before Haywire healed the fault'],
+] as const)('after %i s against ten minutes, the result is %s and says what to do', ([seconds, verdict, advice]) => {
   const [outage] = judgeScenario(down('hurt', seconds, kill), checks)
   expect(outage).toMatchObject({ verdict, why: expect.stringContaining(advice) })
 })

@@ -8,3 +8,4 @@ onNodes:
   isPrimary: { command: show high-availability state, expect: 'Local: active', absent: ['Local: passive', disabled] }
   healthCheck: { command: show high-availability state, expect: 'Peer: up', absent: ['Peer: down', disabled] }
 power: { driver: manual }
+limits: { outage: 2min }

@@ -12,3 +12,4 @@ onNodes:
   healthCheck: SAPHanaSR-showAttr | grep -qw SOK
 capabilities: { kernel: true }
 power: { driver: commands, status: ./vm status, on: ./vm on, off: ./vm off }
+limits: { outage: 2min }

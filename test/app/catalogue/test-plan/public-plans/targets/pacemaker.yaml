@@ -9,3 +9,4 @@ onNodes:
   start: pcs cluster start
 guarantees: [no-primary-without-quorum]
 capabilities: { nft: true }
+limits: { outage: 2min }

@@ -8,3 +8,4 @@ onNodes:
   stop: systemctl stop patroni
   start: systemctl start patroni
 faults: { switchover: 'patronictl switchover --force --candidate "$HAYWIRE_CANDIDATE"' }
+limits: { outage: 2min }

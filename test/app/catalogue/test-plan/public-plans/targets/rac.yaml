@@ -7,3 +7,4 @@ endpoints: { scan: { command: ./select-one.sh } }
 onNodes: { healthCheck: crsctl check cluster }
 capabilities: { kernel: true }
 power: { driver: commands, status: ./bms status, on: ./bms on, off: ./bms off }
+limits: { outage: 2min }

@@ -1,0 +1,29 @@
+// No scenario starts unless the target, the test plan, the preset or the vendor limits each of its outages.
+import { displayId } from '../../harness/history/stored-ids.ts'
+import { limitsFor, type Scenario } from '../../harness/scenario/scenario.ts'
+import { checksWithoutLimit } from '../../harness/scenario/unlimited.ts'
+import { systemOf } from '../../harness/systems/index.ts'
+import type { Target } from '../../harness/target/target.ts'
+import { sayFirst } from '../../reports/say.ts'
+import { ExitError, exitCodes } from '../exit.ts'
+import { checksOn } from './capabilities.ts'
+
+/** Throws ExitError 2 with the edit. */
+export function requireOutageLimits(target: Target, scenarios: Scenario[]): void {
+  const ids = scenarios.filter(one => lacksLimit(target, one)).map(({ id }) => displayId('scenario', id))
+  if (ids.length === 0) return
+  throw new ExitError(
+    exitCodes.usage,
+    `no limit is set for an outage of ${target.name} in ${sayFirst(ids)}.\n` +
+      'Add the longest outage that your users can accept to the target file or the test plan:\n' +
+      `  limits: { outage: ${systemOf(target).setup.usualOutage} }`,
+  )
+}
+
+function lacksLimit(target: Target, scenario: Scenario): boolean {
+  if (scenario.byHand || scenario.checksNeedingFault) return false
+  const judged = checksOn(target, scenario)
+  return [scenario, ...(scenario.variants ?? [])]
+    .flatMap(({ bounds }) => checksWithoutLimit(limitsFor({ ...scenario, bounds }, target)))
+    .some(check => judged.includes(check))
+}
