@@ -89,6 +89,8 @@ async function hazardIn(target: Target, scenario: Scenario): Promise<string | un
   let why: string | undefined
   await dryRun(target, scenario, step => {
     if (step.does === 'fault') why ??= hazardOf(step.fault, target)
+  }).catch((error: unknown) => {
+    if (why === undefined) throw error
   })
   return why
 }
@@ -96,7 +98,8 @@ async function hazardIn(target: Target, scenario: Scenario): Promise<string | un
 async function tooMuchOf(target: Target, scenario: Scenario): Promise<string | undefined> {
   const allowed = `the target ${target.name} may lose only one node at a time (\`blastRadius: full-outage\` allows more)`
   if (dismantles(scenario)) return `${allowed}, and this scenario destroys the cluster`
-  const broken = await dryRun(target, scenario)
+  // If the dry run throws, the real run reports that, and refuses a second broken node by itself.
+  const broken = await dryRun(target, scenario).catch(() => [])
   return broken.length > 1 || broken.length === target.nodes.length
     ? `${allowed}, and this scenario breaks ${broken.join(' and ')}${broken.length > 1 ? ' at once' : ', the only node'}`
     : undefined
