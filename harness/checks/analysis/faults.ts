@@ -28,8 +28,8 @@ export interface FaultTimeline {
   cutShort?: true
   /** the part of a graceful stop that the container engine's default timeout would have cut off */
   extraTime?: { from: number; to: number }
-  /** a graceful stop that was killed after this long, and may have hung */
-  killedAfterMs?: number
+  /** a graceful stop that ended in a kill */
+  killedStop?: StopEnding
   /** a person injected it */
   byHand?: true
   /** Nothing was injected into this node: it needs this device, which has the fault. */
@@ -80,7 +80,7 @@ export const leasesOf = memoized((view): FaultTimeline[] => {
       const to = t - tookMs + stop.waitedMs
       timeline.extraTime = { from: to - stop.extraMs, to }
     }
-    if (stop && mayHaveHung(stop)) timeline.killedAfterMs = stop.waitedMs
+    if (stop?.killed) timeline.killedStop = stop
     timeline.phases[phase] ??= t
     faults.set(id, timeline)
   }
@@ -93,11 +93,6 @@ export const leasesOf = memoized((view): FaultTimeline[] => {
   }
   return all.flatMap(fault => [fault, ...onDependents(view, fault)])
 })
-
-/** A pod does not show whether its PID 1 ignores the signal. A timeout below `docker stop`'s asks for a kill. */
-function mayHaveHung({ of, killed, waitedMs }: StopEnding): boolean {
-  return killed === 'timeout' && of !== 'pod' && waitedMs >= 10_000
-}
 
 /** Such a lease spans a whole rolling upgrade. It acts only at its heal, if the node has not been rolled back by then. */
 function rollbackBy({ healing, ...lease }: FaultTimeline, all: FaultTimeline[]): FaultTimeline[] {

@@ -1,6 +1,7 @@
 // A fault counts only if it was proven to take effect, and is over only if its heal was proven too.
 import type { Check, ScenarioView } from '../../check.ts'
 import type { FaultPhase } from '../../history/history.ts'
+import type { StopEnding } from '../../history/schema/fault.ts'
 import { sayMs } from '../../time/duration.ts'
 import { evidenceOf } from '../analysis/evidence.ts'
 import { leasesOf, describeFault, type FaultTimeline } from '../analysis/faults.ts'
@@ -61,7 +62,7 @@ function unhealed(view: ScenarioView, { phases }: FaultTimeline): boolean {
   return view.end !== undefined && phases.healed === undefined && phases['proven-healed'] === undefined
 }
 
-function problemsOf({ phases, killedAfterMs }: FaultTimeline): string[] {
+function problemsOf({ phases, killedStop }: FaultTimeline): string[] {
   const absent = order
     .filter(phase => phases[phase] === undefined)
     .map(phase => `it was never ${phase.replace('-', ' ')}`)
@@ -75,13 +76,24 @@ function problemsOf({ phases, killedAfterMs }: FaultTimeline): string[] {
         ]
       : []
   })
-  const killed =
-    killedAfterMs === undefined
-      ? []
-      : [
-          `the stop was not graceful, but ended in a kill after ${sayMs(killedAfterMs)} (the report says what to change)`,
-        ]
-  return [...absent, ...disordered, ...killed]
+  return [...absent, ...disordered, ...(killedStop ? [sayKill(killedStop)] : [])]
+}
+
+function sayKill(stop: StopEnding): string {
+  const [what, edit] = killOf(stop)
+  return `no graceful stop was tested: ${what} after ${sayMs(stop.waitedMs)} (${edit})`
+}
+
+function killOf({ of, killed, units = [] }: StopEnding): [what: string, edit: string] {
+  if (of === 'unit') return [`systemd ended ${units.join(' and ')} by force`, 'check `KillSignal` and `TimeoutStopSec`']
+  if (of === 'pod')
+    return ['the kubelet killed it', 'start the server with `exec`, or raise `terminationGracePeriodSeconds`']
+  const reachServer = 'start the server with `exec` in the entrypoint, or set `stop_signal`'
+  if (killed === 'signal-ignored')
+    return ['its PID 1 ignores the stop signal, and was killed', `${reachServer} or \`onNodes.stop\``]
+  return killed === 'timeout'
+    ? ['the engine killed it', `${reachServer}, \`stop_grace_period\` or \`onNodes.stop\``]
+    : ['it ended with SIGKILL', 'check `stop_signal` and the entrypoint, or set `onNodes.stop`']
 }
 
 function timeOf({ phases }: FaultTimeline, phase: FaultPhase): string {

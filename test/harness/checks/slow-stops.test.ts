@@ -35,39 +35,26 @@ test.for<[string, StopEnding, number, number, string]>([
   expect(outcomes).toEqual([expected, expected])
 })
 
-test.for<[StopEnding, string]>([
-  [killed, 'unknown'],
-  [{ ...killed, of: 'unit' }, 'unknown'],
-  [{ ...killed, waitedMs: 10_000 }, 'unknown'],
-  [{ ...killed, waitedMs: 2000 }, 'pass'],
-  [{ ...killed, of: 'pod' }, 'pass'],
-  [{ ...killed, killed: 'signal-ignored' }, 'pass'],
-  [{ of: 'container', waitedMs: 15_000, extraMs: 5000 }, 'pass'],
-])('the proof of the stop %j is %s', ([stop, expected]) => {
-  expect(judgeScenario(viewWith(stop, 10, 12), ['every-fault-proven-and-healed'])[0]?.verdict).toBe(expected)
-})
+function proofOf(stop: StopEnding) {
+  return judgeScenario(viewWith(stop, 10, 12), ['every-fault-proven-and-healed'])[0]
+}
 
 test.for<[StopEnding, string]>([
-  [
-    extended,
-    'no graceful stop of n1 was tested: the engine killed it after 40 s (start the server with `exec` in the ' +
-      'entrypoint, or set `stop_signal`, `stop_grace_period` or ' +
-      '`onNodes.stop`)',
-  ],
-  [
-    { of: 'container', waitedMs: 10_000, killed: 'signal-ignored' },
-    'no graceful stop of n1 was tested: its PID 1 ignores the stop signal, and was killed after 10 s (start the ' +
-      'server with `exec` in the entrypoint, or set `stop_signal` or `onNodes.stop`)',
-  ],
-  [
-    { of: 'container', waitedMs: 15_000, extraMs: 5000 },
+  [killed, 'the engine killed it after 40 s (start the server with `exec`'],
+  [{ ...killed, waitedMs: 2000 }, 'the engine killed it after 2'],
+  [{ ...killed, killed: 'early' }, 'it ended with SIGKILL after 40 s (check `stop_signal`'],
+  [{ ...killed, killed: 'signal-ignored' }, 'its PID 1 ignores the stop signal, and was killed after 40 s (start'],
+  [{ ...killed, of: 'pod' }, 'the kubelet killed it after 40 s (start the server with `exec`'],
+  [{ ...killed, of: 'unit', units: ['db.service'] }, 'systemd ended db.service by force after 40 s (check'],
+])('the stop %j is unknown, with the edit', ([stop, why]) => {
+  const said = expect.stringContaining(`no graceful stop was tested: ${why}`)
+  expect(proofOf(stop)).toMatchObject({ verdict: 'unknown', why: said })
+})
+
+test('a slow stop without a kill passes, with a note', () => {
+  const slow: StopEnding = { of: 'container', waitedMs: 15_000, extraMs: 5000 }
+  expect(proofOf(slow)?.verdict).toBe('pass')
+  expect(caveatsOf(viewWith(slow, 10, 12))[0]).toBe(
     'n1 took 15 s to stop (`docker stop` would kill it: set `stop_grace_period`)',
-  ],
-  [
-    { of: 'unit', units: ['db.service'], waitedMs: 30_000, killed: 'timeout' },
-    'no graceful stop of n1 was tested: systemd ended db.service by force after 30 s (check `KillSignal` and ' +
-      '`TimeoutStopSec`)',
-  ],
-])('the first note names %j', ([stop, note]) => {
-  expect(caveatsOf(viewWith(stop, 10, 12))[0]).toBe(note)
+  )
 })
