@@ -4,9 +4,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { randomUUID } from 'node:crypto'
 import { AccessError } from './access.ts'
-import type { SourceResult } from './source-result.ts'
-import type { NamedCheck } from './sources/keys.ts'
-import type { Place } from './sources/placeholders.ts'
 
 export interface Question {
   /** who is asked: `the console of node-1` */
@@ -30,13 +27,6 @@ export interface Kept {
   secrets?: string[]
 }
 
-/** What a source has made of an output. */
-export interface JudgedRead {
-  source: NamedCheck
-  place: Place
-  result: SourceResult
-}
-
 export interface Tape {
   readonly isReplay: boolean
   /** stands in for every random mark in a script, so that a replay asks the same */
@@ -47,8 +37,6 @@ export interface Tape {
   /** The same for a fact that may be unknown. */
   fact<T>(question: Question, ask: () => T | undefined): T | undefined
   secret(question: Question, read: () => string): string
-  /** A recording keeps only the judged words of such an output. */
-  judged?(read: JudgedRead): void
 }
 
 /** A replay has met a question that its file cannot answer. This says nothing about the cluster. */
@@ -94,11 +82,6 @@ export function tapedFact<T>(question: Question, ask: () => T | undefined): T | 
 /** A recording masks the secret. A replay does not read it. */
 export function tapedSecret(ref: string, read: () => string): string {
   return inserted ? inserted.secret({ at: 'the test host', ask: `the secret in ${ref}` }, read) : read()
-}
-
-export function tapedJudgement(read: JudgedRead): SourceResult {
-  inserted?.judged?.(read)
-  return read.result
 }
 
 /** For the steps of an answer that is recorded as a whole. */

@@ -10,7 +10,7 @@ import type { ConfigurationChange, Configuration } from '../../harness/systems/c
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
-import { masksOf } from '../targets/run-masks.ts'
+import { masksOf } from '../../reports/run-masks.ts'
 
 /** A cluster that has just settled may still write to its configuration. */
 const asBeforeWithin = '10s'

@@ -12,7 +12,7 @@ import { SharedLab } from '../fleet/shared-lab.ts'
 import type { ReadingFound } from './readings.ts'
 import type { ScenarioResult } from './result.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
-import { masksOf } from '../targets/run-masks.ts'
+import { masksOf } from '../../reports/run-masks.ts'
 
 export interface Session {
   context: RunContext

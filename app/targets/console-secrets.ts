@@ -1,10 +1,9 @@
 // Keeps the secrets of every target that a command has read out of all that it prints.
 import { isUtf8 } from 'node:buffer'
-import { homedir } from 'node:os'
-import { isDistinctive } from '../../harness/text/secrets-in-text.ts'
-import { allSecretsOf, passwordsWrittenIn, textsIn } from '../../harness/access/secrets.ts'
+import { allSecretsOf } from '../../harness/access/secrets.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { redactJson, redactor } from '../../reports/redact.ts'
+import { namesIn, secretPattern } from '../../reports/secret-names.ts'
 
 const hidden = new Set<string>()
 let redact = redactor([])
@@ -14,17 +13,6 @@ export function hideSecretsOf(target: Target): void {
   const isName = namesIn(target)
   for (const secret of allSecretsOf(target)) if (!isName(secret)) hidden.add(secret)
   redact = redactor([...hidden], secretPattern)
-}
-
-/** Tells whether a password is also a name in the target, or a part of a path. */
-export function namesIn(target: Target): (secret: string) => boolean {
-  const texts = textsIn(target).map(redactor(passwordsWrittenIn(target)))
-  const needed = [...texts, 'haywire password', homedir(), process.cwd(), ...process.argv]
-  return secret => {
-    const occurs = new RegExp(secretPattern(secret))
-    // In a command, only a plain word may be a name.
-    return needed.some(text => occurs.test(text) && !(isDistinctive(secret) && /\s/.test(text)))
-  }
 }
 
 /** For a process of a run, whose output goes to a log in the run's folder. */
@@ -51,15 +39,4 @@ export function withoutHidden(text: string): string {
 /** For JSON data whose texts are shortened before they are printed. The stream would not recognize half a secret. */
 export function withoutHiddenIn<Data>(data: Data): Data {
   return JSON.parse(redactJson(JSON.stringify(data), redact)) as Data
-}
-
-/** Anything shorter is also a part of ordinary words and numbers. */
-const shortestInWords = 6
-
-/** A short secret counts only as a word of its own, which may follow an option or an escape: `-pabc`, `\nabc`. */
-function secretPattern(secret: string): string {
-  const text = RegExp.escape(secret)
-  return secret.length < shortestInWords
-    ? String.raw`(?:(?<![a-zA-Z\d])|(?<=\\[nrt]|%[\dA-F]{2}|\s-[a-zA-Z]|\[[\d;]{0,20}m))${text}(?![a-zA-Z\d])`
-    : text
 }

@@ -1,4 +1,5 @@
 // The one judge: it says yes, no or unknown about the output of a source. "No" needs evidence as much as "yes" does.
+import { EventEmitter } from 'node:events'
 import { redactorFor } from '../access/secrets.ts'
 import type { Purpose, SourceOptions, SourceResult } from '../source-result.ts'
 import type { Target } from '../target/target.ts'
@@ -24,7 +25,16 @@ import { secretsIn } from '../values/secrets.ts'
 import { exactAnswer } from './exact.ts'
 import { unlessSlow, UserPattern } from '../text/user-pattern.ts'
 import { ambiguityIn } from './ambiguity.ts'
-import { tapedJudgement } from '../tape.ts'
+
+/** What a source has made of an output. */
+export interface JudgedRead {
+  source: NamedCheck
+  place: Place
+  result: SourceResult
+}
+
+/** A saved check listens, because it keeps only the words that were judged. */
+export const judgements: EventEmitter<{ read: [JudgedRead] }> = new EventEmitter()
 
 /** Judges the output as it is, and masks only what is shown. */
 export function judge(
@@ -57,7 +67,8 @@ export function judge(
     value: safe(value),
     output,
   }
-  return tapedJudgement({ source, place, result })
+  judgements.emit('read', { source, place, result })
+  return result
 }
 
 export function unjudged(why: string): Judgement {

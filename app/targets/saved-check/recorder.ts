@@ -3,11 +3,12 @@ import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { AccessError } from '../../../harness/access.ts'
 import type { PageState } from '../../../harness/access/browser/trail.ts'
-import { currentTest, type JudgedRead, type Kept, type Question, type Tape } from '../../../harness/tape.ts'
+import { currentTest, type Kept, type Question, type Tape } from '../../../harness/tape.ts'
 import { textOf } from '../../../harness/text/error-text.ts'
 import { savedPage, type Exchange, type SavedCheck } from './format.ts'
 import { maskedAnswer, maskedAsk, maskedPage, without } from './masking.ts'
 import { UnjudgedWords } from './unjudged.ts'
+import type { JudgedRead } from '../../../harness/sources/judge.ts'
 
 interface Asked {
   during: string | undefined
@@ -68,9 +69,7 @@ export class Recorder implements Tape {
     }
   }
 
-  judged(read: JudgedRead): void {
-    this.#reads.push(read)
-  }
+  readonly judged = (read: JudgedRead): void => void this.#reads.push(read)
 
   /**
    * Known secrets go first, because a pattern might mask only a part of one. The words of `known` are not masked for

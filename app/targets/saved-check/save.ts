@@ -12,6 +12,7 @@ import { haywireVersion } from '../../project.ts'
 import { format, savedCheckText, sizeLimitBytes, type SavedCheck } from './format.ts'
 import { maskedText, secretsInTarget, without } from './masking.ts'
 import { Recorder } from './recorder.ts'
+import { judgements } from '../../../harness/sources/judge.ts'
 
 export interface Witness {
   print: (line: string) => void
@@ -30,6 +31,7 @@ export async function saveCheck(
   const printed: string[] = []
   let found: Target | undefined
   let ending: SavedCheck['ending'] = { code: exitCodes.pass, message: '' }
+  judgements.on('read', recorder.judged)
   try {
     using _tape = useTape(recorder)
     await check({
@@ -43,6 +45,7 @@ export async function saveCheck(
     ending = { code: error instanceof ExitError ? error.code : exitCodes.inconclusive, message: messageOf(error) }
     throw error
   } finally {
+    judgements.off('read', recorder.judged)
     for (const secret of [target, found ?? target].flatMap(secretsInTarget)) recorder.secrets.add(secret)
     const secrets = [...recorder.secrets]
     const told = without(secrets, { file, printed, ending, target, found: found && changesTo(target, found) })

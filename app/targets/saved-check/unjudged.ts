@@ -4,7 +4,7 @@
 // so that columns keep their places and equal copies stay equal.
 import { textsIn } from '../../../harness/access/secrets.ts'
 import { judgedOutput, namedHeadings } from '../../../harness/sources/judged-lines.ts'
-import type { JudgedRead } from '../../../harness/tape.ts'
+import type { JudgedRead } from '../../../harness/sources/judge.ts'
 import { displayed, escapeSequence } from '../../../harness/text/displayed-text.ts'
 import { tablesByNumber, textLayout } from '../../../harness/values/text/layout.ts'
 import { widthOf } from '../../../harness/values/text/lines.ts'

@@ -44,7 +44,7 @@ export interface Ended extends RunVerdict {
 }
 
 export async function runOn(world: World, run: Run): Promise<Ended> {
-  const session = begin(world, run)
+  using session = begin(world, run)
   const { context, access, history, journal } = session
   const { budget } = run.given
   context.budget = budget && {
@@ -66,9 +66,12 @@ export async function runOn(world: World, run: Run): Promise<Ended> {
   return { ...verdict, leftByRunner, openJournal: leftOpen(journal.read()) }
 }
 
-function begin(world: World, { given: { seed, strict, interruptAtMs }, scenarios, runDir, ...run }: Run): Session {
+function begin(
+  world: World,
+  { given: { seed, strict, interruptAtMs }, scenarios, runDir, ...run }: Run,
+): Session & Disposable {
   const target = withTestPlan(run.target, scenarios)
-  const { context, history } = beginRun(
+  const begun = beginRun(
     { ...startClock(), startUtc: new Date(Date.now() + (run.lineage?.earlier.length ?? 0) * 86_400_000).toISOString() },
     { runDir, target, seed, scenarios: [], without: [], until: [], defects: [] },
     {
@@ -80,6 +83,7 @@ function begin(world: World, { given: { seed, strict, interruptAtMs }, scenarios
     },
     run.lineage,
   )
+  const { context, history } = begun
   mkdirSync(context.evidenceDir)
   const planned = testPlanOf(scenarios)
   if (planned) history.append(planned.event)
@@ -96,6 +100,7 @@ function begin(world: World, { given: { seed, strict, interruptAtMs }, scenarios
     productVersions: new Set(),
     interrupted: interrupt.signal,
     close: async () => undefined,
+    [Symbol.dispose]: begun[Symbol.dispose],
   }
 }
 
