@@ -16,6 +16,7 @@ import {
   countingNone,
   type Strictness,
 } from '../text/strict-script.ts'
+import { failedBeforePipe, watchingPipes } from '../text/watched-pipes.ts'
 import { asAction, withActionTimeout } from '../running-actions.ts'
 import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
@@ -28,7 +29,7 @@ export interface ReadLimits extends Pick<Purpose, 'isAction' | 'lease' | 'isHeal
 }
 
 export async function readOnNode(
-  { command = '', exitCode }: Source,
+  { command = '', exitCode, expect }: Source,
   place: Place,
   access: Access,
   { signal, limitS, isAction, lease }: ReadLimits,
@@ -57,7 +58,7 @@ tail -c ${mostCharacters} "$said/out"; tail -c 4096 "$said/errors" >&2; rm -r "$
     })
   const [text = '', code] = stdout.split(new RegExp(`${mark} (\\d+)\\r?\\n`))
   if (code === undefined) return { text: '', failure: tooMuch, unanswered: true }
-  return withFailedLine({ text, errors: stderr, ...failureOf(Number(code), exitCode, limitS) })
+  return withFailedLine({ text, errors: stderr, ...failureOf(Number(code), exitCode, limitS) }, expect)
 }
 
 /** The source with a shell script that stops at its first failed line, and hides no failure that would go unnoticed. */
@@ -66,9 +67,10 @@ export function withStrictScript<Read extends Source>(source: Read, { isAction, 
   // `cat missing | wc -l` prints the same on every node, and a good number.
   const needsAll = isValue || hasComparison(source)
   const isUnnoticed = !expectsText(source) && !endsInTest(source) && (!isAction || endsInFilter(scriptOf(source)))
-  return (needsAll || isUnnoticed) && source.exitCode === undefined
-    ? withPipefail(hasComparison(source) ? withScript(source, countingNone) : source)
-    : withScript(source, script => stoppingAtFailure(script, strictnessOf(source)))
+  if ((needsAll || isUnnoticed) && source.exitCode === undefined)
+    return withPipefail(hasComparison(source) ? withScript(source, countingNone) : source)
+  const stopping = withScript(source, script => stoppingAtFailure(script, strictnessOf(source)))
+  return isAction || source.exitCode !== undefined ? stopping : withScript(stopping, watchingPipes)
 }
 
 export function withPipefail<Read extends Source>(source: Read): Read {
@@ -82,9 +84,16 @@ function strictnessOf({ answers, clientCommand }: Source): Strictness {
   return { namesLine: clientCommand !== undefined || !answers }
 }
 
-function withFailedLine(output: Output): Output {
+function withFailedLine(output: Output, expect: Source['expect']): Output {
   const { errors = '', failure } = output
   const { rest, where } = failedLineIn(errors)
+  // If the script lacks its expected text anyway, as on a stopped service, the answer is no.
+  if (expect && failure === 'exited 125' && rest.includes(failedBeforePipe))
+    return {
+      text: output.text,
+      errors: rest,
+      otherReadings: [{ text: '', doubt: 'a command that failed before a pipe' }],
+    }
   return { ...output, errors: rest, ...(failure !== undefined && { failure: failure + where }) }
 }
 
@@ -101,7 +110,7 @@ function scriptOf({ command, clientCommand }: Source): string {
 }
 
 export async function readOnThisHost(
-  { clientCommand = '', exitCode }: Source,
+  { clientCommand = '', exitCode, expect }: Source,
   place: Place,
   target: SourceTarget,
   { signal, limitS, isAction }: ReadLimits,
@@ -127,7 +136,7 @@ export async function readOnThisHost(
       timedOut: cutShort === 'timeout',
       unanswered: true,
     }
-  return withFailedLine({ text: stdout, errors, ...failureOf(code, exitCode, limitS) })
+  return withFailedLine({ text: stdout, errors, ...failureOf(code, exitCode, limitS) }, expect)
 }
 
 /** Where commands on this host run. A product's target has no such key. */

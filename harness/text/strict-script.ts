@@ -1,6 +1,7 @@
 // Keeps a user's shell script from hiding a failure, in an earlier line or in an earlier part of a pipeline.
 import { quote } from '../access.ts'
 import { mayQuoteNext, notingLines, unquoted } from './failed-line.ts'
+import { heedingPipes, reportingPipes, watchingPipes } from './watched-pipes.ts'
 
 export interface Strictness {
   /** standard error gets a note for `failedLineIn` */
@@ -12,20 +13,23 @@ export function stoppingAtFailure(script: string, strictness: Strictness = {}): 
   return shouldStop(script) ? `set -e; ${lineByLine(script, countingInSh, strictness)}` : script
 }
 
-/** Also makes a pipeline fail if any part of it does, which needs bash. Exit code 141 is SIGPIPE, as after `head`. */
+/** If the node has `pipefail`, a pipeline also fails with any of its parts. Exit code 141 is SIGPIPE, as after `head`. */
 export function failingWithPipelines(script: string, strictness: Strictness = {}): string {
   if (!script.includes('|')) return stoppingAtFailure(script, strictness)
   const unlessPipeClosed = 'code=$?; [ $code = 141 ] || exit $code'
   const inBash = shouldStop(script)
     ? `trap '${unlessPipeClosed}' ERR; ${lineByLine(script, countingNone, strictness)}`
     : script
-  return `command -v bash >/dev/null || exec sh -c ${quote(stoppingAtFailure(script, strictness))}
-bash --posix -E -o pipefail -c ${quote(inBash)} || { ${unlessPipeClosed}; }`
+  const inSh = shouldStop(script)
+    ? stoppingAtFailure(script, strictness)
+    : `(set -o pipefail) 2>/dev/null && set -o pipefail; ${script}`
+  return heedingPipes(`command -v bash >/dev/null || exec sh -c ${quote(reportingPipes(inSh))}
+bash --posix -E -o pipefail -c ${quote(reportingPipes(inBash))} || { ${unlessPipeClosed}; }`)
 }
 
-/** For a command whose exit code is its answer. It stays as it is, unless it could never fail, as `status | tail`. */
+/** For a command whose exit code is its answer. `status | tail` asks nothing, so its answer is that of `status`. */
 export function ableToFail(command: string): string {
-  return !hasLines(command) && endsInFilter(command) ? failingWithPipelines(command) : command
+  return !hasLines(command) && endsInFilter(command) ? failingWithPipelines(command) : watchingPipes(command)
 }
 
 /** Whether a line ends in a program that succeeds on any input. */

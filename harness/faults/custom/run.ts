@@ -1,8 +1,9 @@
 // Runs one part of a user's fault: an action once, or a proof that answers yes, no or nothing.
 import { quote } from '../../access.ts'
+import { bounded } from '../../bounded-command.ts'
 import type { Proof } from '../../fault.ts'
 import { introduction, nodeOf, userEnvOn } from '../../own-commands.ts'
-import { asAction } from '../../running-actions.ts'
+import { asAction, withActionTimeout } from '../../running-actions.ts'
 import { goesToShell, readSource, runSource, expectsText } from '../../source.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { eventually, type PollResult, NotObserved } from '../../time/eventually.ts'
@@ -16,7 +17,8 @@ import {
   type Field,
 } from './parameters.ts'
 import { answerOfExit } from '../../text/no-answer.ts'
-import { ableToFail } from '../../text/strict-script.ts'
+import { ableToFail, endsInFilter } from '../../text/strict-script.ts'
+import { watchingPipes } from '../../text/watched-pipes.ts'
 import { baselineOf, differenceFrom } from '../baseline.ts'
 import { whyNotOwn, type Reading } from '../own-change.ts'
 import { isFamiliar } from './familiar.ts'
@@ -50,9 +52,10 @@ export function currentEnv({ fault: { env }, context }: Aimed): CustomFault['env
 /** Rejects unless it succeeds. */
 export async function act(field: 'inject' | 'undo', aimed: Aimed): Promise<void> {
   const step = aimed.fault.commands[field]
-  if (typeof step === 'string')
-    await succeed(field, asAction(inShell(step, currentEnv(aimed)), aimed.context.lease), aimed)
-  else if (step) await runSource(...asSource(field, step, aimed))
+  if (typeof step === 'string') {
+    const script = withActionTimeout(inShell(step, currentEnv(aimed)), limitSOf(aimed))
+    await succeed(field, asAction(script, aimed.context.lease), aimed)
+  } else if (step) await runSource(...asSource(field, step, aimed))
 }
 
 /** Its value is null if the source gave no evidence either way. */
@@ -121,7 +124,8 @@ export async function readingOf(aimed: Aimed): Promise<Reading> {
 async function observeAsRoot(field: ProofField, step: string, aimed: Aimed): Promise<PollResult<boolean | null>> {
   const negated = negatedIn(step)
   const called = negated === undefined ? field : field === 'prove' ? 'isPrimary' : 'prove'
-  const { answer, observed } = await runAsRoot(called, inShell(ableToFail(negated ?? step), currentEnv(aimed)), aimed)
+  const script = bounded(inShell(ableToFail(negated ?? step), currentEnv(aimed)), limitSOf(aimed))
+  const { answer, observed } = await runAsRoot(called, script, aimed)
   const value = answer === null ? null : answer === (negated === undefined)
   return { value, satisfied: value === true, observed }
 }
@@ -166,15 +170,18 @@ export async function runAsRoot(
   }
 }
 
+function limitSOf({ fault }: Aimed): number {
+  return Math.ceil(fault.timeoutMs / 1000)
+}
+
 function asSource(called: Field, step: FaultSource, { fault, node, context }: Aimed): Parameters<typeof readSource> {
   const { access, signal, lease } = context
   const { on: _on, negated: _negated, ...source } = step
   const runsOn = machineFor(step, fault, node)
   const machine = nodeOf(access.target, runsOn)
-  const { command = '' } = source
   const isInShell = machine && !source.answers && goesToShell(source, access.target, machine)
   return [
-    isInShell ? { ...source, command: inShell(expectsText(source) ? command : ableToFail(command)) } : source,
+    isInShell ? { ...source, command: inShell(scriptOf(called, source)) } : source,
     {
       access,
       signal,
@@ -186,4 +193,12 @@ function asSource(called: Field, step: FaultSource, { fault, node, context }: Ai
       limitMs: fault.timeoutMs,
     },
   ]
+}
+
+/** `inShell` quotes the script, so the reader of sources does not see its pipes. */
+function scriptOf(field: Field, source: Omit<FaultSource, 'on' | 'negated'>): string {
+  const { command = '', exitCode } = source
+  const isWatched = field !== 'inject' && field !== 'undo' && exitCode === undefined
+  if (!expectsText(source) && (isWatched || endsInFilter(command))) return ableToFail(command)
+  return isWatched ? watchingPipes(command) : command
 }

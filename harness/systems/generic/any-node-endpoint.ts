@@ -4,6 +4,7 @@ import { answerMs, replied, type RequestOutcome } from '../../probes/client.ts'
 import { hasExpectedText } from '../../probes/expected-text.ts'
 import { answerOfExit, timedOut } from '../../text/no-answer.ts'
 import { ableToFail } from '../../text/strict-script.ts'
+import { failedBeforePipe } from '../../text/watched-pipes.ts'
 import { exactReadOf, nodesWith, type CommandEndpoint } from './endpoint.ts'
 import { describeEnd, runOnNode, type Ran } from './on-nodes.ts'
 import { wrongValueIn } from '../../probes/expected-values.ts'
@@ -28,7 +29,8 @@ export async function askAnyNode(
 }
 
 function failureIn(answers: Map<string, Ran>): RequestOutcome | undefined {
-  if (answers.values().some(ran => ran.code !== timedOut && answerOfExit(ran) === null)) return undefined
+  const hasFailed = ({ code, stderr }: Ran): boolean => code === timedOut || stderr.includes(failedBeforePipe)
+  if (answers.values().some(ran => !hasFailed(ran) && answerOfExit(ran) === null)) return undefined
   const said = [...answers].map(([node, ran]) => `${node} ${describeEnd(ran)}`).sort()
   return { error: ['no node serves', ...said].join('; ') }
 }

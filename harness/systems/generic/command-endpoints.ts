@@ -30,6 +30,7 @@ import { primaryEndpointsOf } from './topology/primary-endpoints.ts'
 import { runAsClient, type ClientSettings } from './client-command.ts'
 import { hasExpectedText } from '../../probes/expected-text.ts'
 import { ableToFail } from '../../text/strict-script.ts'
+import { watchingPipes } from '../../text/watched-pipes.ts'
 import { noAnswerIn } from '../../text/no-answer.ts'
 import { wrongValueIn } from '../../probes/expected-values.ts'
 import { redactorFor } from '../../access/secrets.ts'
@@ -196,7 +197,7 @@ export function commandSampler(
       anyOf.map(one => to => commandSampler(one, target, { ...to, ...(signal && { signal }) })),
       recording,
     )
-  const script = expect === '' ? ableToFail(command) : command
+  const script = expect === '' ? ableToFail(command) : watchingPipes(command)
   // Without a signal, nothing would end a command that stays running.
   const repeated = signal && new RepeatedClient(target, script)
   signal?.addEventListener('abort', () => void repeated?.close(), { once: true })

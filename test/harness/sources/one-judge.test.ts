@@ -75,6 +75,11 @@ const table = [
   // With `absent`, only its texts mean "not primary".
   [{ command: '(echo no socket; exit 1) | tail', absent: ['OFFLINE'] }, no, { isPrimary: unknown }],
   [{ command: '(echo no socket; exit 1) | tail' }, no],
+  [{ command: '(exit 28) | awk "/down/ { exit 1 }" && test 1' }, unknown, { inSync: no }],
+  [{ command: '! (exit 28) | grep -q down' }, unknown],
+  [{ command: '(exit 7) | grep -q healthy' }, no],
+  [{ command: '(echo healthy; exit 3) | cat', expect: ['healthy'] }, unknown, { inSync: no }],
+  [{ command: '(exit 7) | cat', expect: ['healthy'] }, no],
   // A client's result and the lines to compare are on standard output.
   [{ command: 'echo healthy >&2', expect: ['healthy'] }, yes, { endpoint: no, inSync: no }],
   [{ command: 'exit 127' }, unknown],

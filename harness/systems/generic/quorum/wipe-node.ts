@@ -11,6 +11,7 @@ import { askNodes, holdsService, withFailures } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
 import { runSource, saySource, describeSource } from '../../../source.ts'
 import { stoppingAtFailure } from '../../../text/strict-script.ts'
+import { watchingPipes } from '../../../text/watched-pipes.ts'
 import { answered } from '../../../access/unanswered.ts'
 
 type WipeNode = ReturnType<typeof stopNode>['parameters'] & { wipe: string; isEmpty: string }
@@ -77,7 +78,7 @@ export const wipeNodeKind: FaultKind<WipeNode> = {
 
 /** Rejects if the command gives no answer: exit codes from 124 on come from the shell. */
 export async function isEmptyNode(node: string, command: string, context: OnCluster): Promise<boolean> {
-  const asked = `code=0; sh -c ${quote(stoppingAtFailure(command))} 2>&1 || code=$?
+  const asked = `code=0; sh -c ${quote(watchingPipes(stoppingAtFailure(command)))} 2>&1 || code=$?
 [ $code -lt 124 ] || exit $code; echo; echo $code`
   const said = await runFor(node, 'isEmpty', asked, context)
   if (said.split('\n').at(-1) !== '0') return false

@@ -229,7 +229,8 @@ test.for([
   [{ command: 'echo b offline', absent: 'OFFLINE' }, 'unknown'],
   [{ command: 'echo up; echo 0 offline', absent: 'OFFLINE', ignore: '^0' }, 'pass'],
   [{ command: 'false | cat' }, 'fail'],
-  [{ command: '(echo inactive; exit 3) | grep -E "inactive|dead"' }, 'pass'],
+  [{ command: '(echo inactive; exit 3) | grep -E "inactive|dead"' }, 'unknown'],
+  [{ command: '{ (echo inactive; exit 3) || true; } | grep -E "inactive|dead"' }, 'pass'],
 ] as const)('the check %j gives %s', async ([source, outcome]) => {
   const { t, ended } = lab()
   expect(await ended(t.check(source, { on: 'n1' }))).toMatch(new RegExp(`^${outcome}`))

@@ -135,7 +135,7 @@ test.each([
   ],
   [{ command: 'echo gone >&2', on: ['n1'] }, 'FAILS n1 gave no line to compare: "gone"'],
   [{ command: 'echo a; exit 1' }, failsEverywhere('inSync') + 'n1 and n2 exited 1: "a"'],
-  [{ clientCommand: 'false | wc -l' }, 'FAILS the command exited 1: "0"'],
+  [{ clientCommand: '(echo 0; false) | cat' }, 'FAILS the command exited 1: "0"'],
   [
     { command: 'echo NOAUTH Authentication required.' },
     failsEverywhere('inSync') + 'n1 and n2 could not answer: "NOAUTH Authentication required."',
@@ -144,7 +144,7 @@ test.each([
   [{ command: 'true | md5sum; echo a', on: ['n1'] }, 'FAILS n1 gave the checksum of empty input'],
   [{ command: 'printf "a\\n\\033[1mon $HAYWIRE_NODE"', ignore: '^on' }, '1 line with the digest D, on n1 and n2\n| a'],
   [{ command: 'printf "a%200s" $HAYWIRE_NODE' }, 'FAILS n2 differed from n1: -"… n1" +"… n2"'],
-  [{ command: 'false | wc -l' }, failsEverywhere('inSync') + 'n1 and n2 exited 1: "0"'],
+  [{ command: '(echo 0; false) | cat' }, failsEverywhere('inSync') + 'n1 and n2 exited 1: "0"'],
   [{ command: 'true | sha256sum', on: ['n1'] }, 'FAILS n1 gave the checksum of empty input'],
   [
     { command: 'printf "\\377"', on: ['n1'] },

@@ -1,0 +1,61 @@
+// Keeps a shell script from saying yes after a command before a pipe has failed, in any POSIX shell.
+//
+// `pipefail` cannot do that: dash lacks it, `!` turns its failure into a yes, and `test $(a | b)` ignores it.
+import { quote } from '../access.ts'
+import { pipelinesIn } from './pipelines.ts'
+
+/** What such a script prints on standard error when it exits 125 instead of 0. */
+export const failedBeforePipe = 'a command before a pipe failed (if it may, write `{ COMMAND || true; } | ...`)'
+
+/** The script exits 125, which is unknown, instead of 0 if a command before a pipe has failed. Its "no" stands. */
+export function watchingPipes(script: string): string {
+  const reporting = reportingPipes(script)
+  return reporting === script ? script : heedingPipes(reporting)
+}
+
+/** Runs a script that contains the result of `reportingPipes`, perhaps for another shell. */
+export function heedingPipes(script: string): string {
+  const unknown = `echo ${quote(failedBeforePipe)} >&2; exit 125`
+  return (
+    `trap haywire_failed=1 URG; (eval ${quote(script)}); haywire_code=$?; ` +
+    `[ "$haywire_code:\${haywire_failed-}" = 0:1 ] || exit $haywire_code; ${unknown}`
+  )
+}
+
+/** Each command before a pipe reports its failure. Every line keeps its number. */
+export function reportingPipes(script: string): string {
+  const insertions = pipelinesIn(script).flatMap(stages =>
+    stages.flatMap(({ start, end }, index) => {
+      const command = script.slice(start, end)
+      const wrapping = index < stages.length - 1 ? beforePipe(command) : afterPipe(command)
+      return wrapping?.map((text, side) => ({ text, at: side === 0 ? start : end })) ?? []
+    }),
+  )
+  if (insertions.length === 0) return script
+  const reporting = insertions
+    .toSorted((a, b) => b.at - a.at)
+    .reduce((done, { text, at }) => done.slice(0, at) + text + done.slice(at), script)
+  return `${report}; ${reporting}`
+}
+
+/**
+ * After `grep -q` or `head` has left, a program fails with SIGPIPE or an exit code of its own, which is no failure. A
+ * line break tests for that. The report is a signal, which no redirection hides; other processes ignore SIGURG.
+ */
+const report =
+  'haywire_ended() { set -- $? "$1"; [ $1 -gt $2 ] || exit $1; trap "" PIPE; ' +
+  'echo 2>/dev/null || exit 0; kill -URG 0; exit $1; }'
+
+function beforePipe(command: string): [string, string] | undefined {
+  if (/^(?:echo|printf)\s/.test(command)) return undefined
+  // grep exits 1 if it finds nothing, which is an answer.
+  const lastGoodCode = /^[efp]?grep\s/.test(command) ? 1 : 0
+  // `cat` keeps the pipe open unless output is lost, so it does not matter which side ends first.
+  return [` (trap 'haywire_ended ${lastGoodCode}' EXIT; `, ') | { cat 2>/dev/null || :; }']
+}
+
+/** Before 1.7, `jq -e` exits 0 on empty input. A stopped service must be a "no" there, as it is with grep. */
+function afterPipe(command: string): [string, string] | undefined {
+  if (!/^jq\s(?:.*\s)?(?:-[a-z]*e[a-z]*|--exit-status)(?:\s|$)/s.test(command)) return undefined
+  return [' { haywire_input=$(cat); [ -n "$haywire_input" ] && printf "%s\\n" "$haywire_input" | ', '; }']
+}
