@@ -6,15 +6,13 @@ import { nodes, target } from './cluster.ts'
 
 const [node = ''] = nodes
 const port = 2222
-// The client takes seconds to verify a group of more than 2048 bits, a size that this file writes as 2047.
 // sshd returns before it listens, and writes its PID file afterwards.
-const startSshd = `awk '$5 == 2047' /etc/ssh/moduli | grep . >/run/groups &&
-/usr/sbin/sshd -p ${port} -o PidFile=/run/groups.pid -o ModuliFile=/run/groups \\
-  -o KexAlgorithms=diffie-hellman-group-exchange-sha256 &&
+const startSshd = `/usr/sbin/sshd -p ${port} -o PidFile=/run/groups.pid \\
+  -o KexAlgorithms=diffie-hellman-group-exchange-sha256,diffie-hellman-group16-sha512 &&
 until [ -s /run/groups.pid ]; do sleep 0.05; done`
 
 export function keyExchangeContract(): void {
-  test("the built-in client accepts OpenSSH's own Diffie-Hellman groups", async () => {
+  test('the built-in client logs in with a fixed Diffie-Hellman group', async () => {
     expect(target.nodes[0].root.openSsh).toBeUndefined()
     const access = accessTo(target)
     onTestFinished(() => access.close())

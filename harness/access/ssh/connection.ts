@@ -5,6 +5,7 @@ import ssh2, {
   type AuthHandlerMiddleware,
   type Client,
   type ClientChannel,
+  type KexAlgorithm,
   type ServerHostKeyAlgorithm,
 } from 'ssh2'
 import { AccessError } from '../../access.ts'
@@ -22,6 +23,9 @@ const connectLimitMs = 5000
 const loginLimitMs = 10_000
 /** Four missed keepalives, one every 2 s, detect a peer that hangs after 8 to 10 s. */
 const keepAlive = { keepaliveInterval: 2000, keepaliveCountMax: 4 }
+/** It comes last, because verifying a server's own group takes seconds, and ssh2 rejects those that OpenSSH ships. */
+const groupExchange: KexAlgorithm = 'diffie-hellman-group-exchange-sha256'
+const kex = { remove: groupExchange, append: groupExchange, prepend: [] }
 
 export class SshConnection {
   readonly name: string
@@ -183,7 +187,7 @@ async function dial(name: string, to: AnsweringLogin, closed: AbortSignal, turn?
             .catch(failed)
         else next(way)
       }) as AuthHandlerMiddleware,
-      algorithms: { serverHostKey: hostKeyAlgorithms(type) },
+      algorithms: { kex, serverHostKey: hostKeyAlgorithms(type) },
       hostVerifier: (offered: Buffer) => {
         shown = offered.toString('base64')
         return shown === key

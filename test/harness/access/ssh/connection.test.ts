@@ -282,3 +282,26 @@ test('a prompt that is another than usual is learned from the session', async ()
   const shell = promptShell(new SshConnection('node', server.to), { entry: 'product-console', prompt: '>>' })
   expect(await shell.run('ha_status')).toMatchObject({ code: null, stdout: 'ran ha_status\n', stderr: '' })
 })
+
+test('the group exchange is offered last', async () => {
+  const offered = Promise.withResolvers<string>()
+  await using server = createServer(socket => {
+    socket.on('error', () => undefined).write('SSH-2.0-OpenSSH_9.2\r\n')
+    socket.on('data', data => {
+      const [list] = /[\w@.,-]*diffie-hellman[\w@.,-]*/.exec(data.toString('latin1')) ?? []
+      if (list) offered.resolve(list)
+      if (list) socket.destroy()
+    })
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const { port } = server.address() as AddressInfo
+  const access = {
+    host: '127.0.0.1',
+    port,
+    user: 'admin',
+    password: 'env:HAYWIRE_TEST_PASSWORD',
+    hostKey: ownKey.public,
+  }
+  await failure(plainShell(new SshConnection('node', access as SshAccess)).run('true'))
+  expect((await offered.promise).match(/diffie-hellman[^,]*/g)?.at(-1)).toBe('diffie-hellman-group-exchange-sha256')
+})
