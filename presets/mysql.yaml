@@ -2,7 +2,7 @@
 extends: ./shared/mysql-server.yaml
 recognize: (^|/)(mysqld?|mysql-server|community-server|percona-server)($|[ :@])|^MYSQL_REPLICATION_MODE$
 endpoints:
-  # A proxy or Service is found by this port. It is probed only on pods.
+  # A proxy or Service is found by this port, which is not probed itself.
   sql: tcp://NODE:3306
   # Standbys and proxies accept connections while there is no primary, so only a query shows the whole outage.
   query:

@@ -33,6 +33,8 @@ export interface Endpoint {
   exchange?: EndpointExchange
   /** count a connection that the server closes immediately as a failure; for endpoints probed by TCP only */
   mustStayOpen?: true
+  /** the target's commands log in here, so MySQL does not block a host for its bare connections */
+  hasLogins?: true
   /** also send the request on a keep-alive connection with this timeout, as the probe `NAME-kept` */
   kept?: { timeoutMs: number }
 }

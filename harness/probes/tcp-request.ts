@@ -4,6 +4,7 @@ import { closedAtOnce, type EndpointExchange } from '../endpoints/endpoint.ts'
 import { wireWord } from '../endpoints/wire-error.ts'
 import { answerMs, replied, wrongReply, type Ask, type KeptClient, type RequestOutcome } from './client.ts'
 import { connectTo, type Place } from './connect.ts'
+import { loginRequired, requiresLogin, watchGreeting, type ProbedPort } from './login-required.ts'
 import { giveUpAfter } from './schedule.ts'
 import { connectMs, drop } from './tcp.ts'
 import { hasExpectedReply } from './expected-text.ts'
@@ -14,12 +15,14 @@ const replyMax = 64 * 1024
 /** TCP keepalive as Node's HTTP pool has it: without it, a client never learns that a silent peer is gone. */
 const keepAliveMs = 1000
 
-export function tcpRequest(place: Place, exchange: EndpointExchange): Ask {
+export function tcpRequest(place: ProbedPort, exchange: EndpointExchange): Ask {
   return async () => {
+    if (requiresLogin(place)) return { error: loginRequired }
     const socket = connectTo(place)
+    watchGreeting(socket, place)
     const outcome = await request(socket, exchange, answerMs)
     drop(socket)
-    return outcome
+    return requiresLogin(place) ? { error: loginRequired } : outcome
   }
 }
 

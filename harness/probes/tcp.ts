@@ -5,7 +5,8 @@ import { closedAtOnce, type Endpoint } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
 import { wireWord } from '../endpoints/wire-error.ts'
 import type { Sampler, Recording } from './client.ts'
-import { connectTo, type Place } from './connect.ts'
+import { connectTo } from './connect.ts'
+import { loginRequired, requiresLogin, watchGreeting, type ProbedPort } from './login-required.ts'
 import { rounded } from './samples.ts'
 import { giveUpAfter } from './schedule.ts'
 
@@ -24,12 +25,16 @@ const staysOpenMs = { usually: 75, inDoubt: 500 }
 
 /** Makes one attempt per tick, each on a new socket. */
 export function tcp(
-  { name, node, mustStayOpen, ...place }: Place & Pick<Endpoint, 'name' | 'node' | 'mustStayOpen'>,
+  { name, node, mustStayOpen, ...place }: ProbedPort & Pick<Endpoint, 'name' | 'node' | 'mustStayOpen'>,
   { clock, emit }: Recording,
 ): Sampler {
   const who = { probe: `${name}-tcp`, ...(node === undefined ? {} : { node }) }
   let inDoubt = true
   return ({ t, slipMs }, settled) => {
+    if (requiresLogin(place)) {
+      emit({ t, ...who, from: 'harness', tookMs: 0, slipMs: rounded(slipMs), error: loginRequired })
+      return settled?.()
+    }
     const socket = connectTo(place)
     let connectedMs: number | undefined
     let stopWaiting = giveUpAfter(connectMs, () => end('timeout'))
@@ -48,7 +53,10 @@ export function tcp(
       stopWaiting()
       stopWaiting = giveUpAfter(staysOpenMs[inDoubt ? 'inDoubt' : 'usually'] + 2 * connectedMs, () => end())
       // A server that sends a greeting has accepted the connection, whatever it does next.
-      socket.once('data', () => end()).once('end', () => end(closedAtOnce))
+      watchGreeting(socket, place)
+      socket
+        .once('data', () => end(requiresLogin(place) ? loginRequired : undefined))
+        .once('end', () => end(closedAtOnce))
     })
     socket.once('error', error => end(connectedMs === undefined ? wireWord(error) : closedAtOnce))
   }

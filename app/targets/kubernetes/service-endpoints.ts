@@ -6,6 +6,7 @@ import {
   type ServicePort,
 } from '../../../harness/kubernetes/clients/services.ts'
 import { isOnEachNode, type GenericEndpoint, type NetworkEndpoint } from '../../../harness/systems/generic/endpoint.ts'
+import { hasLoginsAt } from '../../../harness/systems/generic/mysql-logins.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { kubernetesOf } from '../../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -23,8 +24,15 @@ export function endpointsWithServices(
     const service = serviceOf(endpoint, target, all)
     return service && 'url' in endpoint ? { ...endpoint, service } : endpoint
   }
-  const endpoints = { ...counterpart(target, all, say), ...target.doors }
-  return Object.fromEntries(Object.entries(endpoints).map(([name, endpoint]) => [name, marked(endpoint)]))
+  // The preset `mysql` has this port only to find the Service. Its replicas get no logins, and would block the client.
+  const isUnprobed = (name: string, endpoint: GenericEndpoint): boolean =>
+    name === 'sql' &&
+    'url' in endpoint &&
+    endpoint.url === 'tcp://NODE:3306' &&
+    'query' in target.doors &&
+    !hasLoginsAt(endpoint, target)
+  const endpoints = Object.entries({ ...counterpart(target, all, say), ...target.doors })
+  return Object.fromEntries(endpoints.flatMap(([name, one]) => (isUnprobed(name, one) ? [] : [[name, marked(one)]])))
 }
 
 /** The names of the Services that endpoints use, or will use once Haywire has attached. */

@@ -41,7 +41,7 @@ class Look:
         self.name, self.host, self.port, self.http = door['name'], door['host'], door['port'], http
         self.probe = f"{self.name}-{'tcp' if not http else 'https' if http['secure'] else 'http'}"
         self.period = int((http or door)['everyMs'] * 1_000_000)
-        self.due = 0
+        self.due, self.requires_login = 0, False
         self.must_stay_open, self.in_doubt = door.get('mustStayOpen'), True
         self.paths = [http['path']] + http.get('orPaths', []) if http else []
         if http and http['secure']:
@@ -213,7 +213,11 @@ class Attempt:
 
     def greeted_or_closed(self):
         with contextlib.suppress(OSError):
-            if self.socket.recv(1):
+            greeting = self.socket.recv(16)
+            # As in login-required.ts: MySQL would block this machine, so it gets no further connection.
+            if re.match(rb'.\0{3}\n\d+\.\d+\.\d', greeting, re.S):
+                self.look.requires_login = True
+            if greeting:
                 return self.end(value={'connected': True})
         self.end(error='closed at once')
 
@@ -304,7 +308,8 @@ class Watch:
                 if now < look.due:
                     continue
                 self.slips.append(now - look.due)
-                Attempt(self, look)
+                if not look.requires_login:
+                    Attempt(self, look)
                 # What was due while we could not look is missed, not made up for.
                 late = (now - look.due) // look.period
                 self.missed += late

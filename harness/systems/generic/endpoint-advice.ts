@@ -1,4 +1,5 @@
 // What to write in the target file if an endpoint fails in a way that its description may cause.
+import { loginRequired } from '../../probes/login-required.ts'
 import { notForwarded } from '../../access/ssh/openssh/forwarded-socket.ts'
 import { closedAtOnce, type Endpoint } from '../../endpoints/endpoint.ts'
 import { proxySetting } from '../../host/proxies.ts'
@@ -34,6 +35,11 @@ const byError: [code: RegExp, advice: string][] = [
   [
     /^ping: .*(?:not permitted|permission denied|cap_net_raw)/i,
     'Allow this user to ping: see net.ipv4.ping_group_range',
+  ],
+  [
+    new RegExp(`^${loginRequired}$`),
+    'MySQL and MariaDB block a host that connects without a login, as the `client` machine also would. ' +
+      'Write `{ command: mysql -h HOST -e "select 1" }` instead, with a login',
   ],
   [/^HPE_/, 'The answer is not HTTP: write `https://` or `tcp://`'],
   [/^ERR_INVALID_CHAR$/, 'A value in `headers` has a line break or a character that is not ASCII'],

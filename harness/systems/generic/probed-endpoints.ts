@@ -4,6 +4,7 @@ import { longestMs } from '../../time/duration.ts'
 import { dataNodesOf, hostOf, type TargetNode } from '../../target/target.ts'
 import { clientPodFor, jumpHostOf } from '../../probes/endpoint-route.ts'
 import { exactReadOf, isOnEachNode, nodesWith, isKeptAlive, type NetworkEndpoint, type Payload } from './endpoint.ts'
+import { hasLoginsAt } from './mysql-logins.ts'
 import { primaryEndpointsOf } from './topology/primary-endpoints.ts'
 import type { GenericTarget } from './target.ts'
 import { eachNode, hostAndPortOf } from '../../endpoints/addresses.ts'
@@ -27,16 +28,17 @@ export function probedEndpointsOf({
   bounds: limits,
   ...topology
 }: Pick<GenericTarget, 'doors' | 'nodes' | 'kubernetes'> &
-  Partial<Pick<GenericTarget, 'bounds' | 'services'>>): Endpoint[] {
+  Partial<Pick<GenericTarget, 'bounds' | 'services' | 'onThisHost' | 'client'>>): Endpoint[] {
   const clientTimeoutMs = Math.min((limits?.outageMs ?? 0) + timeoutMs, longestMs)
   return Object.entries(endpoints).flatMap(([name, written]) => {
     if (!('url' in written)) return []
     const endpoint = { clientTimeoutMs, ...written }
+    const logins = hasLoginsAt(written, { ...topology, doors: endpoints, nodes }) && { hasLogins: true as const }
     const routeTo = (serving: readonly TargetNode[]): Pick<Endpoint, 'via'> => {
       const via = clientPodFor(endpoint, { kubernetes, nodes }) ?? jumpHostOf(endpoint, serving)
       return via ? { via } : {}
     }
-    if (!isOnEachNode(endpoint)) return [{ ...endpointAt(name, endpoint), ...routeTo(dataNodesOf(nodes)) }]
+    if (!isOnEachNode(endpoint)) return [{ ...endpointAt(name, endpoint), ...routeTo(dataNodesOf(nodes)), ...logins }]
     const on = (node: TargetNode, called: string): Endpoint => ({
       ...endpointAt(
         called,
@@ -48,6 +50,7 @@ export function probedEndpointsOf({
         node,
       ),
       ...routeTo([node]),
+      ...logins,
       node: node.name,
     })
     if (!endpoint.onPrimary) return nodesWith(endpoint, nodes).map(node => on(node, name))

@@ -82,3 +82,13 @@ test.for([
 ] as const)('%s gets no counterpart, and is marked if it is a Service here', ([url, marked]) => {
   expect(endpoints(primary, {}, url)).toEqual({ sql: { url, service: marked } })
 })
+
+test.for([
+  ['the primary', 'mysql -h "$HAYWIRE_ENDPOINTS"', ['sql-service', 'query']],
+  ['each pod', 'mysql -h "$HAYWIRE_ADDRESS"', ['sql-service', 'sql', 'query']],
+] as const)("MySQL's port finds the Service, and is probed only with logins: those to %s", ([, command, names]) => {
+  const doors = { sql: { url: 'tcp://NODE:3306' }, query: { command } }
+  const target = { doors, nodes: [], onNodes: {}, kubernetes: { namespace: 'lab' } } as unknown as GenericTarget
+  const endpoints = endpointsWithServices(target, service('db', [0, 1, 2], {}, 3306), () => undefined)
+  expect(Object.keys(endpoints)).toEqual(names)
+})

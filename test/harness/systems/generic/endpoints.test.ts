@@ -201,3 +201,22 @@ test.each([
 ])('the command endpoint %s', async (endpoint, why) => {
   expect(await whyClosed(endpoint)).toBe(why)
 })
+
+describe('MySQL', () => {
+  const greeting = Buffer.from('J\0\0\0\n8.4.0\0')
+
+  test.for(['', ', expect: 8.4.0'])('gets only one connection without a login (%j)', async keys => {
+    let connections = 0
+    await using server = await servePlain(socket => void ((connections += 1) && socket.write(greeting)))
+    const endpoint = `{ url: "tcp://127.0.0.1:${server.port}"${keys} }`
+    const whys = [await whyClosed(endpoint), await whyClosed(endpoint)]
+    expect(whys).toEqual(Array(2).fill(expect.stringMatching(/^gives no answer: login required\. MySQL and MariaDB/)))
+    expect(connections).toBe(1)
+  })
+
+  test('is probed beside a command that logs in', async () => {
+    await using server = await servePlain(socket => void socket.write(greeting))
+    const target = targetWith(`a: "tcp://127.0.0.1:${server.port}", b: { command: ": mysql" }`)
+    expect(await closedEndpoints(target)).toEqual([])
+  })
+})
