@@ -12,13 +12,13 @@ export class Fields {
   readonly #bySection = new Map<string, Field[]>()
   readonly #byLabel = new Map<string, Field[]>()
   readonly #selections = new Map<string, Selection>()
-  readonly #shown: string
+  readonly #output: { text: string; shown: string }
   #outline: Outline | undefined
   readonly #labelled = new Map<string, { alike: Set<Field>; placeOf: (field: Field) => string }>()
 
-  constructor(all: Field[], shown = '') {
+  constructor(all: Field[], output: { text: string; shown: string }) {
     this.#all = all
-    this.#shown = shown
+    this.#output = output
     for (const field of all) {
       for (const key of new Set(field.under.map(keyOf))) this.#bySection.getOrInsert(key, []).push(field)
       for (const key of labelsOf(field).map(keyOf)) this.#byLabel.getOrInsert(key, []).push(field)
@@ -37,7 +37,7 @@ export class Fields {
     if (alike.size === 0) {
       const labels = this.#all.map(one => one.label)
       return absent(
-        `showed no field "${label}", ${labels.length > 0 ? `only ${sayNames(labels)}` : `but ${sayText(this.#shown)}`}`,
+        `showed no field "${label}", ${labels.length > 0 ? `only ${sayNames(labels)}` : `but ${sayText(this.#output.shown)}`}`,
       )
     }
     const within = this.#within(sections)
@@ -46,7 +46,8 @@ export class Fields {
       const others = sayNames([...alike].flatMap(({ under }) => under))
       return absent(`showed no field "${label}" under ${sayNames(sections)}, only under ${others}`)
     }
-    const outline = sections.length > 0 ? new Outline(within, '') : (this.#outline ??= new Outline(within, this.#shown))
+    const outline =
+      sections.length > 0 ? new Outline(within, '') : (this.#outline ??= new Outline(within, this.#output.text))
     const section = outline.sectionWithout(found)
     const advice = 'name the section of the others in `field`, or add `count`'
     return {

@@ -38,12 +38,12 @@ export function offersIn(output: Readable): Offer[] {
   const text = displayed(output.text)
   const json = /^\s*[[{]/.test(text) ? parseJson(text) : undefined
   if (json !== undefined) return inJson(json, { text, root: json }, [], '$')
-  if (output.layout) return inLayout(output.layout, output.layout.tables)
+  if (output.layout) return inLayout(output.layout, output.layout.tables, text)
   const root = /^\s*</.test(text) ? parseXml(text)?.documentElement : undefined
   if (root) return inXml(root, `/${root.nodeName}`, 0)
   const samples = /^# TYPE |^\w+\{\w+="/m.test(text) ? samplesIn(text) : []
   if (samples.length > 0) return samples.map(one => fixed(metricValue(one), { metric: one.series }))
-  const offers = inLayout(textLayout(text), tablesByNumber(text))
+  const offers = inLayout(textLayout(text), tablesByNumber(text), text)
   const line = text.trim()
   return offers.length > 0 || !/^.+$/.test(line) ? offers : [fixed({ place: 'the output', label: '', text: line }, {})]
 }
@@ -123,7 +123,7 @@ function inXml(element: Element, path: string, level: number): Offer[] {
 }
 
 /** A line may be readable in several ways. It is listed by its headings, or else by its label or in columns. */
-function inLayout({ tables, fields }: Layout, byNumber: Table[]): Offer[] {
+function inLayout({ tables, fields }: Layout, byNumber: Table[], text: string): Offer[] {
   const hasHeadings = ({ columns }: Table): boolean => columns.some(([heading]) => heading)
   const headed = tables.filter(hasHeadings)
   const squeezed = (text: string): string => text.replaceAll(/[^\p{L}\d]/gu, '')
@@ -134,7 +134,7 @@ function inLayout({ tables, fields }: Layout, byNumber: Table[]): Offer[] {
   const labelled = fields.filter(field => isFree(field) && !isInColumns(field))
   for (const line of labelled.flatMap(({ lines }) => lines)) taken.add(line)
   const sections = new Set(fields.flatMap(({ under }) => under.map(heading => heading.replace(/[:：]$/, ''))))
-  const all = new Fields(fields)
+  const all = new Fields(fields, { text, shown: '' })
   return [
     ...headed.flatMap(table => inTable(table, table.rows, tables)),
     ...labelled.filter(({ label }) => !sections.has(label)).flatMap(one => inField(one, all)),

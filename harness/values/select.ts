@@ -73,7 +73,7 @@ function bySelector(read: ExactRead, output: Readable, shown: string): Selection
   if (metric !== undefined) return selectMetric(metric, text, shown)
   if (read.attribute !== undefined && !output.layout)
     return doubted(`showed text, which has no ${read.attribute}: ${sayText(shown)}`)
-  if (!cell) return new Fields((output.layout ?? textLayout(text)).fields, shown).select(read)
+  if (!cell) return new Fields((output.layout ?? textLayout(text)).fields, { text, shown }).select(read)
   const headings = headingsOf(cell)
   const tables =
     output.layout?.tables ?? (headings.length > 0 ? textLayout(text, headings).tables : tablesByNumber(text))
