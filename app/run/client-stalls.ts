@@ -1,6 +1,7 @@
 // Measures how long client commands and modules have no CPU, if they run on the test host or in a pod.
-import { clientsKey, hostPeriodMs, processStallMs } from '../../harness/checks/analysis/stalls.ts'
+import { hostPeriodMs, processStallMs } from '../../harness/checks/analysis/stalls.ts'
 import { stallsIn, type NodeStalls } from '../../harness/engine/node-stalls.ts'
+import { clientsKey } from '../../harness/history/vocabulary.ts'
 import { relayOf } from '../../harness/kubernetes/clients/relay.ts'
 import type { Crowd } from '../../harness/probes/cpu-wait.ts'
 import { clientCommandsOf, runsInClientPod } from '../../harness/systems/generic/client-command.ts'

@@ -1,6 +1,6 @@
 // Measures how long the containers of the nodes and of their client stand still for lack of a CPU.
 import { existsSync } from 'node:fs'
-import { clientsKey } from '../checks/analysis/stalls.ts'
+import { clientsKey } from '../history/vocabulary.ts'
 import { sidecarName } from './attached/sidecar.ts'
 import { dockerClient } from './client.ts'
 import { readIfThere } from '../host/read-file.ts'

@@ -83,3 +83,6 @@ export const stepsCheck = 'scenario-steps'
 
 /** The operation that asks one node to commit a record. */
 export const directWrite = 'direct-write'
+
+/** The entry of Haywire's clients in the `stalledMs` of a host sample, beside those of the nodes. */
+export const clientsKey = 'client container'

@@ -1,4 +1,5 @@
 // How long the probes, or the containers on the test host, stood still. Only that can lengthen a measured time.
+import { clientsKey } from '../../history/vocabulary.ts'
 import { isRecord, memoized, readingsOf } from './evidence.ts'
 import { wasHit } from './faults.ts'
 
@@ -18,9 +19,6 @@ export interface Stall {
 
 /** The time between two samples of the test host. */
 export const hostPeriodMs = 1000
-
-/** The clients' entry in a sample's `stalledMs`, beside those of the nodes. */
-export const clientsKey = 'client container'
 
 /** The CPU time of the task whose wait a sample has. */
 const taskMs = 50
