@@ -1,6 +1,7 @@
 // What has changed since the releases for every scenario and plan.
 import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { parse, stringify } from 'yaml'
 import { readable } from '../../app/catalogue/plan.ts'
 import { recoveryWatchTitle } from '../../app/catalogue/recovery-watch.ts'
 import type { Duration } from '../../harness/time/duration.ts'
@@ -15,6 +16,17 @@ export function withTodaysUndo(plan: string): string {
 /** Today's plan without the watch after recovery, which does nothing to the cluster. */
 export function withoutWatch(lines: string[]): string[] {
   return lines.filter(line => !line.includes(recoveryWatchTitle))
+}
+
+/** Edits an unsafe plan as its refusal says: each `within` gets its `since`, and each `undo` a proof. */
+export function makeAdvisedEdits(file: string, refusal: string): void {
+  const plan = parse(readFileSync(file, 'utf8'), { merge: true })
+  for (const [, id, number, edit = ''] of refusal.matchAll(/case (\S+), step (\d+).*?`((?:since|prove): .*?)`/g))
+    Object.assign(
+      plan.cases.find((one: { id: unknown }) => String(one.id) === id).steps[Number(number) - 1],
+      parse(edit),
+    )
+  writeFileSync(file, stringify(plan, { aliasDuplicateObjects: false }))
 }
 
 /** Makes the released scenarios in `folder` import `haywire/…`, as a user's copies of them do. */
