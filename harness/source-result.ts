@@ -86,6 +86,8 @@ export interface Output {
   incomplete?: string | undefined
   /** what it lacks may be rows that `only` selects */
   lacksRows?: boolean
+  /** the `Link` header of a response names a next one */
+  hasNextPage?: true
   /** the server answered a page's request for data with an error, so missing content is its own fault */
   serverError?: boolean
   /** why the read does not count as a success: `exited 2`, `answered 503` */

@@ -25,6 +25,7 @@ import { secretsIn } from '../values/secrets.ts'
 import { exactAnswer } from './exact.ts'
 import { unlessSlow, UserPattern } from '../text/user-pattern.ts'
 import { ambiguityIn } from './ambiguity.ts'
+import { whyUnread } from './unread-rows.ts'
 
 /** What a source has made of an output. */
 export interface JudgedRead {
@@ -89,6 +90,8 @@ export function answerIn(source: NamedCheck, output: Output, judging: Judging): 
   }
   const other = output.otherReadings?.find(({ text }) => gistOf(text) !== gistOf(output.text))
   if (other && said.answer !== null) return { answer: null, problem: dependsOn(other.doubt) }
+  const unread = whyUnread(source, output, said, judging)
+  if (unread !== undefined) return { answer: null, problem: unread }
   // An action is proven by its effect, and a value is compared whole.
   const problem = said.answer && !judging.isAction && !judging.isValue && ambiguityIn(source, output, judging)
   return problem ? { answer: null, problem, isAmbiguous: true } : said

@@ -47,7 +47,8 @@ export async function readUrl(
     ...shown,
     ...(shown.text !== body && { versions: metaVersionsIn(body) }),
     status,
-    ...(isPage && { layout: htmlLayout(body), markup: body }),
+    ...(isPage && { layout: htmlLayout(body, address.href), markup: body }),
+    ...(/;\s*rel="?(?:[\w ]* )?next\b/i.test(String(headers.link)) && { hasNextPage: true }),
     ...(isLogin && { loginPage: shown.text }),
     ...(isGood ? {} : { failure: `answered ${status}`, ...failedBy(`http ${status}`) }),
   }

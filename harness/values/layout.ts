@@ -3,6 +3,15 @@
 export interface Layout {
   tables: Table[]
   fields: Field[]
+  /** on a page: what suggests that it has more rows */
+  more?: MoreRows[]
+}
+
+export interface MoreRows {
+  /** the text of a note, a pager or a control, such as `Load more` */
+  sign: string
+  /** the index of the table that it is beside */
+  table?: number
 }
 
 export interface Table {
@@ -15,6 +24,8 @@ export interface Table {
   doubt?: string
   /** why it may have more rows, although those that it has are right; it completes the sentence `the table …` */
   gap?: string
+  /** in text: the line that says so */
+  note?: string
 }
 
 /** The names of a column: its whole heading, and then any shorter name, such as the last line of a heading. */

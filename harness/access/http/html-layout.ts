@@ -18,6 +18,7 @@ import {
   shownBy,
   type List,
 } from './html-text.ts'
+import { moreRowsIn } from '../../values/html/more-rows.ts'
 
 type Attributes = Record<string, string>
 
@@ -62,8 +63,8 @@ export function readableOf({
     : { text: body }
 }
 
-/** It has no colours. A table that has further pages has a doubt. */
-export function htmlLayout(html: string): Layout {
+/** It has no colours. A table that has further pages has a doubt. With its `url`, it has all signs of more rows. */
+export function htmlLayout(html: string, url?: string): Layout {
   const root = treeOf(html)
   if (!root) return { tables: [], fields: [] }
   const all = allIn([root])
@@ -72,7 +73,9 @@ export function htmlLayout(html: string): Layout {
   for (const node of all)
     if (['i', 'span'].includes(node.role) && node.children.length === 0 && isStyled(node))
       Object.assign(node, { role: 'image', text: isCrossIcon(node.attributes.class ?? '') ? '✘' : '' })
-  return layoutOf(structureOf(root), 'has further pages, which only `page` reads')
+  const structure = structureOf(root)
+  const layout = layoutOf(structure, 'has further pages, which only `page` reads')
+  return url === undefined ? layout : { ...layout, ...moreRowsIn(structure, url) }
 }
 
 function treeOf(html: string): Shown | undefined {

@@ -4,18 +4,14 @@ import { named } from '../../values/selection.ts'
 import { layoutOf, pagingsOf, whyPartial, type Paging } from '../../values/html/paging.ts'
 import type { Shown } from '../../values/html/shown.ts'
 import type { FoundTable } from '../../values/html/structure.ts'
-import type { Source } from '../keys.ts'
 import type { Output } from '../output.ts'
 import { addFurtherPages, isOperable, PagesUnread, type Browsing } from './further-pages.ts'
 import { viewOf, type View } from './page-text.ts'
 import { scrolledViewOf } from './scrolled-text.ts'
-import { UserPattern } from '../../text/user-pattern.ts'
+import { moreRowsIn } from '../../values/html/more-rows.ts'
+import { isJudged, isLeftOut, needsAllRows, type RowReading } from '../unread-rows.ts'
 
-interface Reading extends Omit<Browsing, 'look'> {
-  source: Source
-  isValue: boolean | undefined
-  /** whether `only` and `ignore` keep a line */
-  isKept: (line: string) => boolean
+interface Reading extends Omit<Browsing, 'look'>, RowReading {
   /** the page once it has been drawn */
   look(): Promise<Display>
 }
@@ -40,7 +36,7 @@ export async function wholeOutputOf(display: Display, reading: Reading): Promise
     return { ...view.output, incomplete: unseen }
   const tables = needed(view)
   // A row that `only` names may be on any page, but a table that has none of its kind need not be whole.
-  const matters = (table: FoundTable): boolean => !isLeftOut(table, view, reading)
+  const matters = (table: FoundTable): boolean => !isLeftOut(table, view.output, reading)
   const turned = new Set<FoundTable>()
   let problem: string | undefined
   // A table may have a pager above and below it.
@@ -55,37 +51,15 @@ export async function wholeOutputOf(display: Display, reading: Reading): Promise
   }
   problem ??= tables.filter(matters).map(whyPartial).find(Boolean)
   const incomplete = view.output.incomplete ?? (problem && `showed a table that ${problem}`)
-  const layout = layoutOf(view.structure, unread, turned)
+  const more = moreRowsIn(view.structure, reading.page.url(), pagings)
+  const layout = { ...layoutOf(view.structure, unread, turned), ...more }
   return { ...view.output, layout, ...(incomplete && { incomplete, lacksRows: true }) }
 }
 
-/** A text that must appear is looked for only where a person sees it. */
-function needsAllRows({ source, isValue }: Reading): boolean {
-  const { absent, equals, oneOf, noneOf, count, xpath } = source
-  return isValue === true || [absent, equals, oneOf, noneOf, count, xpath].some(key => key !== undefined)
-}
-
 function isNeeded(table: FoundTable, view: View, reading: Reading): boolean {
-  const { cell, field, absent } = reading.source
-  if (!isReachable(table.element, view)) return false
-  const isJudged =
-    (absent !== undefined || (!cell && !field)) &&
-    needsAllRows(reading) &&
-    (absent !== undefined || !isLeftOut(table, view, reading))
-  if (field) return isJudged || named(field.at(-1) ?? '', table.fields, ({ label }) => [label]).length > 0
-  if (!cell) return isJudged
-  const names = [cell.column ?? [], typeof cell.row === 'object' ? Object.keys(cell.row) : []].flat()
-  const hasColumn = (name: string): boolean => /^\d+$/.test(name) || named(name, table.columns, own => own).length > 0
-  const hasTitle = cell.table === undefined || named(cell.table, table.titles, own => [own]).length > 0
-  return isJudged || (hasTitle && names.every(hasColumn))
-}
-
-/** Whether `only`, `ignore` or `extract` find their text elsewhere, as a version beside a long list of events. */
-function isLeftOut({ rows }: FoundTable, { output }: View, { source, isKept }: Reading): boolean {
-  const { extract = '', absent } = source
-  const value = new UserPattern(absent ? '' : extract, 'm')
-  const isIn = (lines: string[]): boolean => lines.some(isKept) && value.test(lines.filter(isKept).join('\n'))
-  return rows.length > 0 && !isIn(rows.flatMap(({ lines }) => lines)) && isIn(output.text.split('\n'))
+  const label = reading.source.field?.at(-1)
+  const hasField = label !== undefined && named(label, table.fields, field => [field.label]).length > 0
+  return isReachable(table.element, view) && (hasField || isJudged(table, view.output, reading))
 }
 
 function isWanted({ pager, tables }: Paging, view: View, reading: Reading): boolean {

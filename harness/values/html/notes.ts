@@ -1,6 +1,6 @@
 // Finds the line beside a table that shows that it has further rows, if no markup declares a pager.
 import type { Row } from '../layout.ts'
-import { gapBeside, statesMore, statesPart } from '../table-notes.ts'
+import { statesMore, statesPart } from '../table-notes.ts'
 import { textIn } from './cells.ts'
 import { allIn, type Shown } from './shown.ts'
 
@@ -10,7 +10,7 @@ export interface Notes {
   below: Shown[][]
 }
 
-export function gapAmong({ above, below }: Notes, rows: Row[]): string | undefined {
+export function noteAmong({ above, below }: Notes, rows: Row[]): string | undefined {
   const [over, under] = [above.map(line => textOf(line)), below.map(line => textOf(line))]
   const [first = '', second = ''] = under
   const note =
@@ -18,9 +18,9 @@ export function gapAmong({ above, below }: Notes, rows: Row[]): string | undefin
     under.find(text => statesPart(text, rows, 'below')) ??
     // Among other fields, a label with a number is one of them.
     (statesMore(first, rows) && !/[:：] /.test(second) ? first : undefined)
-  if (note !== undefined) return gapBeside(note)
+  if (note !== undefined) return note
   const link = allIn([...above, ...below].flat()).find(node => leadsOn(node, rows.length))
-  return link && gapBeside(textOf([link]))
+  return link && textOf([link])
 }
 
 function textOf(line: Shown[]): string {

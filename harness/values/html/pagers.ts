@@ -30,6 +30,7 @@ const range = new RegExp(
 )
 const position = /(?:\bpage |第 ?)(\d{1,6})[^\d.:]{1,8}(\d{1,6})/i
 const mostNodes = 250
+const mostCharacters = 200
 
 /** Undefined unless the element is a pager. */
 export function pagerAt(element: Shown): Pager | undefined {
@@ -97,7 +98,7 @@ export function pagerInLine(nodes: Shown[]): Pager | undefined {
     .join(' ')
     .replaceAll(/\s+/g, ' ')
     .trim()
-  if (!element || text.length > 200) return undefined
+  if (!element || text.length > mostCharacters) return undefined
   const { isFirst = true, isLast = true, ...stated } = statedIn(text)
   const hasNumbers =
     /(?:^| )1 (?:\| )?2(?: |$)/.test(text) && all.some(one => isButton(one) && /^[12]$/.test(textIn([one])))
@@ -109,6 +110,11 @@ export function pagerInLine(nodes: Shown[]): Pager | undefined {
     hasLater: !isLast || hasNumbers,
     controls: { numbered: new Map() },
   }
+}
+
+/** Whether a short line says `Page 1 of 2`. */
+export function isOneOfPages(line: string): boolean {
+  return line.length <= mostCharacters && (statedIn(line).pages ?? 0) > 1
 }
 
 function statedIn(text: string): Stated {

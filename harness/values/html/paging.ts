@@ -1,9 +1,10 @@
 // Decides which table a pager belongs to, and doubts the tables of which only a part is shown.
 import type { Layout } from '../layout.ts'
-import { gapAmong } from './notes.ts'
+import { noteAmong } from './notes.ts'
 import type { Pager } from './pagers.ts'
 import { around, type Shown } from './shown.ts'
 import type { FoundTable, Structure } from './structure.ts'
+import { gapBeside } from '../table-notes.ts'
 
 export interface Paging {
   pager: Pager
@@ -41,7 +42,8 @@ export function layoutOf(structure: Structure, unread: string, whole = new Set<F
     tables: structure.tables.map((table, index) => {
       const { titles, columns, rows, notes } = table
       const doubt = doubts[index]
-      const gap = table.gap ?? (notes && !whole.has(table) ? gapAmong(notes, rows) : undefined)
+      const note = notes && !whole.has(table) ? noteAmong(notes, rows) : undefined
+      const gap = table.gap ?? (note === undefined ? undefined : gapBeside(note))
       return { titles, columns, rows, ...(doubt && { doubt }), ...(gap && { gap }) }
     }),
     fields: [

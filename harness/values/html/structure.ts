@@ -32,6 +32,8 @@ export interface FoundTable extends ReadTable {
   end: number
   /** the lines beside it, if it has headings */
   notes?: Notes
+  /** the first lines after it, outside menus */
+  following: Shown[][]
 }
 
 export interface Structure {
@@ -39,6 +41,8 @@ export interface Structure {
   /** outside the tables */
   fields: Field[]
   pagers: (Pager & { at: number })[]
+  /** outside the rows and the pagers */
+  links: Shown[]
 }
 
 /** How many lines below a table may be notes on it. */
@@ -53,7 +57,7 @@ export function structureOf(root: Shown): Structure {
 }
 
 class Walk {
-  readonly found: Structure = { tables: [], fields: [], pagers: [] }
+  readonly found: Structure = { tables: [], fields: [], pagers: [], links: [] }
   readonly #outline = new Outline()
   readonly #parts: Map<Shown, TablePart[]>
   /** the controls that are the value of a field or cell already */
@@ -63,6 +67,7 @@ class Walk {
   #lastLine: Shown[] = []
   /** those of the last table, until a heading or another table follows */
   #notes: Notes | undefined
+  #following: Shown[][] | undefined
   #texts = 0
   #busy = 0
   #inMenus = 0
@@ -76,10 +81,11 @@ class Walk {
     const pager = pagerAt(node)
     if (pager) this.found.pagers.push({ ...pager, at: this.#texts })
     if (pager) return
+    if (node.role === 'link' && this.#inCells === 0) this.found.links.push(node)
     if (node.text !== undefined) return this.#leaf(node)
     if (node.isBlock) this.#endLine()
     const heading = headingOf(node)
-    if (heading || isTable(node)) this.#notes = undefined
+    if (heading || isTable(node)) this.#notes = this.#following = undefined
     const [isBusy, isMenu] = [Number(isCovered(node)), Number(menus.includes(node.role))]
     this.#busy += isBusy
     this.#inMenus += isMenu
@@ -191,6 +197,7 @@ class Walk {
       isLoading: table.isLoading || this.#busy > 0,
       element,
       fields: [],
+      following: [],
       start: this.#texts,
       end: this.#texts,
     }
@@ -199,6 +206,7 @@ class Walk {
     this.#outline.within(table.titles.at(-1), visitRows)
     this.#fields = outer
     found.end = this.#texts
+    if (this.#inCells === 0) this.#following = found.following
   }
 
   #preformatted(node: Shown): void {
@@ -221,6 +229,7 @@ class Walk {
 
   #note(line: Shown[]): void {
     if (this.#inCells > 0) return
+    if (this.#following && this.#following.length < noteLines && this.#inMenus === 0) this.#following.push(line)
     // A line between two tables that has no heading above it belongs to the first.
     const isBelow = this.#notes !== undefined && this.#notes.below.length < noteLines
     if (isBelow) this.#notes?.below.push(line)

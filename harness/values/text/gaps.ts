@@ -24,7 +24,7 @@ export function withGap({ table, start, end }: Found, lines: Line[]): Table {
     notes.find(text => statesPart(text, table.rows, 'below')) ??
     (isAtEnd ? notes : footers).slice(0, 1).find(text => statesMore(text, table.rows)) ??
     notes.slice(-1).find(text => text.length < 200 && plainPager.test(text))
-  return note === undefined ? table : { ...table, gap: gapBeside(note) }
+  return note === undefined ? table : { ...table, gap: gapBeside(note), note }
 }
 
 const textOf = (line: Line): string => joined(line.words)

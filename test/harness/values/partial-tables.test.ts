@@ -57,9 +57,9 @@ test.for<[string, string | object]>([
   expect(answers(output).slice(0, 2)).toEqual(['yes', 'yes'])
 })
 
-test('the message quotes the line, and a text match ignores it', () => {
+test('the message quotes the line', () => {
   expect(said('cell: { column: State }, equals: up', text('Total: 57'))).toBe(
     'unknown: showed a table that may have more rows, because "Total: 57" is beside it',
   )
-  expect(said('absent: down', text('Total: 57'))).toMatch(/^yes/)
+  expect(said('absent: down', text('Total: 57'))).toMatch(/^unknown: may have more rows, because it shows "Total: 57"/)
 })

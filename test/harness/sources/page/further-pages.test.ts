@@ -66,7 +66,7 @@ describe.skipIf(!findBrowser()).concurrent('with a browser', () => {
     'unknown: showed a table that has further pages, and a pager that Haywire does not know: add steps that show all rows'
 
   test.for([
-    [`Step 1 of 3 <button ${erase}>Next</button>`, 'yes'],
+    [`Step 1 of 3 <button ${erase}>Next</button>`, expect.stringMatching(/^unknown: may have more rows/)],
     [`<ul class="pager wizard"><li class=next><a href=# ${erase}>Next</a></ul>`, 'yes'],
     [`Page 1 of 3 <button ${erase}>Next</button>`, unknownPager],
     [
