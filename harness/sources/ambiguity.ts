@@ -123,7 +123,13 @@ function whyAmbiguous(search: Search): Doubt | undefined {
   }
   // `Active (degraded)` is still a primary.
   const wholes = spellingsOf(hit).map(one => (isRole ? [one, one.replace(/ ?\([^()]*\)$/, '')] : one))
-  const isWhole = wholes.flat().includes(words) || text.includes('\n') || label === ''
+  // A line may have further pairs in what was taken for a value, as `INFO {"id":1,"up":true}` does.
+  const isPair =
+    words.includes(': ') &&
+    unquoted(text)
+      .split(/ ?[,;{}] ?/)
+      .includes(words)
+  const isWhole = wholes.flat().includes(words) || isPair || text.includes('\n') || label === ''
   return isWhole ? undefined : { said: `only as a part of ${say([hit], search)}`, meant: [hit] }
 }
 

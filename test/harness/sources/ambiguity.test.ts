@@ -41,6 +41,7 @@ test.for([
   ["expect: 'Role: active'", 'Role: active\nPeer: up'],
   ['expect: role=active', 'role=active peer=up'],
   ['expect: ops, only: ops', 'User: admin\nUser: ops'],
+  [`expect: '"jetstream":true'`, 'INFO {"server_id":"N1","jetstream":true,"port":4222}'],
   ['expect: OK', 'OK'],
   ['expect: is running', 'Gateway OS 8.1 is running'],
   ['expect: Welcome', 'Welcome to the shop\nIt is open today'],

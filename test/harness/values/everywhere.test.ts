@@ -18,7 +18,7 @@ import { upstreamOf } from '../../../harness/systems/generic/replication/upstrea
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
 import { untilEnd } from '../../until-end.ts'
-import { calibrationTrials } from '../../../harness/systems/generic/sampler/calibration.ts'
+import { calibrate, calibrationTrials } from '../../../harness/systems/generic/sampler/calibration.ts'
 
 const web = 'endpoints: { web: "http://127.0.0.1/" }'
 
@@ -80,6 +80,16 @@ test('the calibration refuses the ambiguous text matches of endpoints and roles'
   expect(said).toMatch(/`onNodes.isPrimary` on n1 showed "up", but in more than one .*`field: Local, equals: up`/)
   expect(said).toMatch(/^`endpoints.web` showed "ok", but in more than one value .*`json: \$.db, equals: ok`/m)
   expect(said).toMatch(/^`endpoints.db` on this host showed "Local", but only as the label .*equals: up`/m)
+})
+
+test('the calibration refuses an ambiguous match in a TCP reply', async () => {
+  const port = await portOf(
+    createTcpServer(socket => socket.on('error', () => undefined).end('db: up\ncache: down\nqueue: up\n')),
+  )
+  const access = accessWith('', `endpoints: { stats: { url: "tcp://127.0.0.1:${port}", expect: up } }`)
+  expect((await calibrate(access, untilEnd())).problems.join()).toContain(
+    'Replace `expect` with `field: db, equals: up` or `field: queue, equals: up`',
+  )
 })
 
 test('role and health', async () => {

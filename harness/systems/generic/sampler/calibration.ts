@@ -17,7 +17,7 @@ import { notInstalled } from './installed.ts'
 import { measureCommand, type Measurement } from './measure.ts'
 import { calibrationProbe, paceFor, pollRestMs, type Cost } from './pace.ts'
 import { endpointEveryMs, endpointIntervalFor } from './slowing.ts'
-import { endpointAmbiguities, textEndpointsOf } from '../endpoint-ambiguity.ts'
+import { endpointAmbiguities } from '../endpoint-ambiguity.ts'
 
 export async function calibrate(access: Access<GenericTarget>, signal: AbortSignal): Promise<Calibrated> {
   const { target } = access
@@ -57,7 +57,7 @@ export function calibrationTrials(target: GenericTarget): CommandInspection<Gene
     ].join('\n')
   }
   const commands = [...statusCommandsOf(target), ...measuredEndpoints(target), ...featureCommandsOf(target, undefined)]
-  return commands.length + textEndpointsOf(target).length > 0 ? [{ key: 'commands.calibration', see }] : []
+  return commands.length > 0 ? [{ key: 'commands.calibration', see }] : []
 }
 
 function statusCommandsOf(target: GenericTarget): RepeatedCommand[] {
