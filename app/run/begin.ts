@@ -12,7 +12,7 @@ import type { Suite } from '../../reports/verdict/resumed.ts'
 import { identityOf } from '../../harness/host/process-identity.ts'
 import { redactJson } from '../../reports/redact.ts'
 import { dropOriginals, originalsOf, type RunIdentity } from '../targets/redaction.ts'
-import { masksOf } from '../../reports/run-masks.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 /** Disposing of it deletes the unmasked files, unless healing still needs them. */
 export interface BegunRun extends Disposable {

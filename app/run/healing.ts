@@ -10,7 +10,7 @@ import { Journal, type Healer } from '../../harness/leases/journal.ts'
 import { SharedLab } from '../fleet/shared-lab.ts'
 import { configurationLeft } from '../scenario/configuration.ts'
 import { clockOf, type RunContext } from '../../harness/run-context.ts'
-import { masksOf } from '../../reports/run-masks.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 /** The guardian's entry point. */
 export const guardianProgram = join(import.meta.dirname, `guardian-process${codeEnding}`)

@@ -7,7 +7,7 @@ import { requestSamplersOf, runSampler } from '../../harness/probes/endpoint-sam
 import { SampleWriter } from '../../harness/probes/samples.ts'
 import { UsualAnswers } from '../../harness/probes/usual-answers.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
-import { masksOf } from '../../reports/run-masks.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 const { contextPath, endpoints } = workerData as { contextPath: string; endpoints: Endpoint[] }
 const context = readRunContext(contextPath)

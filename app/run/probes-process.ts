@@ -19,7 +19,7 @@ import { resolveNames } from '../../harness/host/host-names.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 import { watchClientStalls } from './client-stalls.ts'
 import { ignoreStopSignals } from '../../harness/host/stop-signals.ts'
-import { masksOf } from '../../reports/run-masks.ts'
+import { masksOf } from '../targets/run-masks.ts'
 import { redactOutput } from '../targets/console-secrets.ts'
 
 /** A GUI's logout may take several seconds. After this time the process exits anyway. */

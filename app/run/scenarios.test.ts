@@ -10,6 +10,7 @@ import { openSession } from '../scenario/session.ts'
 import { told } from './thread.ts'
 import { Timing } from '../catalogue/timing.ts'
 import { withinBudget } from '../scenario/within-budget.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 const context = readRunContext(inject('contextPath'))
 const scenarios = [
@@ -17,7 +18,7 @@ const scenarios = [
   ...(await loadNamed(context.scenarios, context.target.system)),
 ]
 await told(beginChannel)
-const session = await openSession(context)
+const session = await openSession(context, masksOf(context.target))
 afterAll(() => session.close())
 
 for (const scenario of scenarios) {

@@ -9,7 +9,7 @@ import { UsualAnswers } from '../../harness/probes/usual-answers.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
-import { masksOf } from '../../reports/run-masks.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 const context = readRunContext(String(workerData))
 const { target } = context

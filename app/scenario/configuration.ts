@@ -10,7 +10,7 @@ import type { ConfigurationChange, Configuration } from '../../harness/systems/c
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
-import { masksOf } from '../../reports/run-masks.ts'
+import { noMasks, type Masks } from '../../harness/history/masks.ts'
 
 /** A cluster that has just settled may still write to its configuration. */
 const asBeforeWithin = '10s'
@@ -28,12 +28,13 @@ export async function noteConfiguration(
   { target, access, journal, by }: Parts,
   runDir: string,
   signal: AbortSignal,
+  masks: Masks = noMasks,
 ): Promise<void> {
   if (target.twin || journal.read().configuration) return
   const lines = await systemOf(target).configuration.read(access, signal)
   if (!lines) return
   const text = lines.map(line => `${line}\n`).join('')
-  writeFileSync(join(runDir, savedAs), masksOf(target).text(text))
+  writeFileSync(join(runDir, savedAs), masks.text(text))
   const path = join(dirname(journal.path), savedAs)
   writeFileSync(path, text)
   journal.append({ type: 'configuration', phase: 'noted', by, path }, { durable: true })

@@ -113,12 +113,12 @@ function observers({ scenario, session, facts, story, losses, checks, clients, l
   })
 }
 
-function configuration({ scenario, session: { context, access, journal } }: Around): Participant {
+function configuration({ scenario, session: { context, access, journal, history } }: Around): Participant {
   const parts = { target: context.target, access, journal, by: 'harness' as const }
   return {
     begins: 'configuration',
     ends: 'configuration',
-    start: signal => noteConfiguration(parts, context.runDir, signal),
+    start: signal => noteConfiguration(parts, context.runDir, signal, history.masks),
     async stop() {
       if (scenario.destroys || upgradesForGood(context.target, scenario)) return dropConfiguration(parts)
       using comparing = limited(faultLimitMs(context.target))

@@ -12,7 +12,7 @@ import { SharedLab } from '../fleet/shared-lab.ts'
 import type { ReadingFound } from './readings.ts'
 import type { ScenarioResult } from './result.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
-import { masksOf } from '../../reports/run-masks.ts'
+import type { Masks } from '../../harness/history/masks.ts'
 
 export interface Session {
   context: RunContext
@@ -45,9 +45,9 @@ export interface Session {
   close(): Promise<void>
 }
 
-export async function openSession(context: RunContext): Promise<Session> {
+export async function openSession(context: RunContext, masks: Masks): Promise<Session> {
   await followAddresses(context.target)
-  const history = new HistoryWriter(context.historyPath, clockOf(context), masksOf(context.target))
+  const history = new HistoryWriter(context.historyPath, clockOf(context), masks)
   const interrupt = new AbortController()
   const channel = new BroadcastChannel(interruptChannel)
   channel.onmessage = () => interrupt.abort(new Interrupted())

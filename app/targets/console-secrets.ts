@@ -3,7 +3,7 @@ import { isUtf8 } from 'node:buffer'
 import { allSecretsOf } from '../../harness/access/secrets.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { redactJson, redactor } from '../../reports/redact.ts'
-import { namesIn, secretPattern } from '../../reports/secret-names.ts'
+import { namesIn, secretPattern } from './secret-names.ts'
 
 const hidden = new Set<string>()
 let redact = redactor([])

@@ -22,6 +22,7 @@ import { openSession } from '../scenario/session.ts'
 import { withoutHidden } from '../targets/console-secrets.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
+import { masksOf } from '../targets/run-masks.ts'
 
 export interface TestRun {
   t: ScenarioContext
@@ -116,7 +117,7 @@ function runnerHere(entry: CatalogueEntry, context: RunContext): Runner {
   const stop = (): void => interrupt.abort(new Error('the test was aborted'))
   const result = begin.promise
     .then(async (): Promise<ScenarioResult> => {
-      const session = await openSession(context)
+      const session = await openSession(context, masksOf(context.target))
       await using _session = { [Symbol.asyncDispose]: () => session.close() }
       return await conduct(entry, { ...session, interrupted: interrupt.signal })
     })

@@ -1,9 +1,9 @@
 // Finds the passwords that are also names, which masking would take from those who need them.
 import { homedir } from 'node:os'
-import { passwordsWrittenIn, textsIn } from '../harness/access/secrets.ts'
-import type { Target } from '../harness/target/target.ts'
-import { isDistinctive } from '../harness/text/secrets-in-text.ts'
-import { redactor } from './redact.ts'
+import { passwordsWrittenIn, textsIn } from '../../harness/access/secrets.ts'
+import type { Target } from '../../harness/target/target.ts'
+import { isDistinctive } from '../../harness/text/secrets-in-text.ts'
+import { redactor } from '../../reports/redact.ts'
 
 /** Tells whether a password is also a name in the target, or a part of a path. */
 export function namesIn(target: Target): (secret: string) => boolean {

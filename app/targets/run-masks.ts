@@ -1,9 +1,9 @@
 // Says how the secrets of a target are masked in each kind of file that a run writes.
-import { allSecretsOf } from '../harness/access/secrets.ts'
-import type { Masks } from '../harness/history/masks.ts'
-import type { Target } from '../harness/target/target.ts'
-import { isDistinctive } from '../harness/text/secrets-in-text.ts'
-import { redactBytes, redactJson, redactor } from './redact.ts'
+import { allSecretsOf } from '../../harness/access/secrets.ts'
+import type { Masks } from '../../harness/history/masks.ts'
+import type { Target } from '../../harness/target/target.ts'
+import { isDistinctive } from '../../harness/text/secrets-in-text.ts'
+import { redactBytes, redactJson, redactor } from '../../reports/redact.ts'
 import { namesIn } from './secret-names.ts'
 
 /** The fields of an event that no check compares. */
