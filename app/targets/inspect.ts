@@ -56,7 +56,7 @@ const ofAccess = new Set(['console', 'root', 'power', 'pages', 'client'])
 /** Costly commands would make each other time out. With two, one that hangs does not hold up the rest. */
 const commandsAtOnce = 2
 
-interface InspectOptions {
+export interface InspectOptions {
   /** gets each result as soon as it is known */
   found(finding: TargetFinding): void
   /** gets reminders of the tests that are still running */

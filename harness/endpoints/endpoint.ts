@@ -70,6 +70,8 @@ export interface EndpointHttp {
   ca?: string
   /** the name in the endpoint's certificate, if it differs from the host */
   certifiedAs?: string
+  /** the fingerprints of certificates to trust anyway */
+  pinned?: string[] | undefined
   /** the client's certificate and its private key, in PEM */
   client?: { cert: string; key: string; passphrase?: string }
   path: string

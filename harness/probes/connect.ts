@@ -1,9 +1,10 @@
 // Opens the TCP connections of endpoint probes: directly, from a jump host, or from the client pod in Kubernetes.
 import type { Agent } from 'node:http'
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
-import { connect as connectTls, type ConnectionOptions } from 'node:tls'
+import type { ConnectionOptions } from 'node:tls'
+import { connectVerified, trusting } from '../access/http/trust.ts'
 import { jumpHostAt, type JumpHost } from '../access/ssh/openssh/jump-host.ts'
-import type { Endpoint, Reply } from '../endpoints/endpoint.ts'
+import type { Endpoint, EndpointHttp, Reply } from '../endpoints/endpoint.ts'
 import type { PodTarget } from '../target/target.ts'
 import type { Recording } from './client.ts'
 import { now } from '../time/clock.ts'
@@ -31,14 +32,16 @@ export function isClientPod(via: Place['via']): via is PodTarget {
   return via !== undefined && 'nodes' in via
 }
 
-/** Makes an HTTP or HTTPS agent connect from the endpoint's jump host or client pod, if it has one. */
-export function routed(agent: Agent, place: Place, { secure }: { secure: boolean }): Agent {
-  if (!place.via) return agent
+/** Makes an HTTP or HTTPS agent verify the server, and connect from the endpoint's jump host or client pod, if any. */
+export function routed(agent: Agent, place: Place, { secure, pinned }: Pick<EndpointHttp, 'secure' | 'pinned'>): Agent {
+  if (!place.via && !secure) return agent
+  const verify = trusting(place, pinned)
   agent.createConnection = options => {
+    if (!place.via) return connectVerified(options as ConnectionOptions, verify)
     const { keepAlive, keepAliveInitialDelay } = options as TcpNetConnectOpts
     const socket = connectTo(place, { keepAlive, keepAliveInitialDelay })
     if (!secure) return socket
-    const secured = connectTls({ ...(options as ConnectionOptions), socket })
+    const secured = connectVerified({ ...(options as ConnectionOptions), socket }, verify)
     socket.once('connect', () => secured.emit('connect'))
     return secured
   }

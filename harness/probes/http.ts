@@ -72,7 +72,7 @@ export async function responseAt(place: Place, request: EndpointHttp, limitMs: n
 }
 
 /** No TLS session is resumed, so every new connection verifies the certificate. */
-export function agentFor(place: Place, request: EndpointHttp, { keepAlive }: { keepAlive: boolean }): HttpAgent {
+export function agentFor(place: Place, request: Request['http'], { keepAlive }: { keepAlive: boolean }): HttpAgent {
   const agent = request.secure
     ? new HttpsAgent({ keepAlive, maxCachedSessions: 0, secureContext: tlsContext(request) })
     : new HttpAgent({ keepAlive })

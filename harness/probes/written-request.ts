@@ -15,15 +15,19 @@ export const requestEveryMs = 500
 export function httpAt(
   name: string,
   url: URL,
-  endpoint: HttpKeys & { serves: number[]; expect?: unknown; answeredBy?: string | undefined },
+  endpoint: HttpKeys & { serves: number[]; expect?: unknown; answeredBy?: string | undefined } & Pick<
+      EndpointHttp,
+      'pinned'
+    >,
 ): EndpointHttp {
-  const { ca, serverName, serves, method, expect, answeredBy } = endpoint
+  const { ca, pinned, serverName, serves, method, expect, answeredBy } = endpoint
   const body = endpoint.body === undefined ? undefined : textOf(endpoint.body)
   const headers = headersOf(url, endpoint, body)
   const client = clientCertificateOf(name, endpoint)
   return {
     secure: url.protocol === 'https:',
     ...(ca ? { ca: readSecret(ca) } : {}),
+    ...(pinned && { pinned }),
     ...(client ? { client } : {}),
     ...(serverName ? { certifiedAs: serverName } : {}),
     path: url.pathname + url.search,

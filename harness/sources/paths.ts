@@ -14,7 +14,13 @@ export function withServer(source: Source, target: AnyTarget): Source {
   if (!server) throw new AccessError('missing', `the path ${path} needs an http or https endpoint without NODE`)
   const { origin } = new URL(server.url)
   if (source.page === undefined) return { ...server, ...source, url: origin + path }
-  return { ...withLogin(source, target, origin), page: origin + path }
+  const { ca, serverName } = server
+  return {
+    ...(ca && { ca }),
+    ...(serverName && { serverName }),
+    ...withLogin(source, target, origin),
+    page: origin + path,
+  }
 }
 
 /** Its URL, and how to connect to it. */

@@ -87,3 +87,7 @@ export function isOnlyPrecondition(check: NamedCheck): boolean {
 function textsOf(source: Source): string {
   return JSON.stringify({ ...source, change: undefined })
 }
+
+export function serverNameAt(serverName: string, { node }: Place): string {
+  return serverName.replace(/\bNODE\b/, node?.name ?? 'NODE')
+}

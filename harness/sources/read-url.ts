@@ -1,22 +1,23 @@
 // Requests the URL of a source as an endpoint's probe would, and returns the body.
 import { responseAt } from '../probes/http.ts'
-import { type PodTarget, type TargetNode, dataNodesOf } from '../target/target.ts'
+import { type PodTarget, type Target, dataNodesOf } from '../target/target.ts'
 import { loginWords } from '../text/word-lists.ts'
 import type { Source, NamedCheck } from './keys.ts'
 import { failedBy, readLimitS, type Output } from './output.ts'
 import { requestAt } from './encoding/request.ts'
-import type { Place } from './placeholders.ts'
+import { serverNameAt, type Place } from './placeholders.ts'
 import { httpAt } from '../probes/written-request.ts'
 import { jumpHostOf } from '../probes/endpoint-route.ts'
 import { hostAndPortOf } from '../endpoints/addresses.ts'
 import { htmlLayout } from '../access/http/html-layout.ts'
 import { hasMarkup, htmlText, isHtml } from '../access/http/html-text.ts'
 import { metaVersionsIn } from '../access/http/meta-versions.ts'
+import { withTrustAdvice } from '../access/http/trust.ts'
 
 export async function readUrl(
   source: Source,
   place: Place,
-  nodes: TargetNode[],
+  { nodes, trustedCertificates: pinned }: Pick<Target, 'nodes' | 'trustedCertificates'>,
   limitS = readLimitS,
   pods?: PodTarget,
   isAction = false,
@@ -26,7 +27,8 @@ export async function readUrl(
     ...request,
     ...requestAt(source, place, isAction),
     serves: acceptStatus,
-    ...(serverName && { serverName: serverName.replace(/\bNODE\b/, place.node?.name ?? 'NODE') }),
+    pinned,
+    ...(serverName && { serverName: serverNameAt(serverName, place) }),
   }
   const address = new URL(written.url)
   const via = pods ?? jumpHostOf(written, place.node ? [place.node] : dataNodesOf(nodes))
@@ -34,7 +36,7 @@ export async function readUrl(
   if ('error' in response)
     return {
       text: '',
-      failure: `gave no answer (${response.error})`,
+      failure: `gave no answer (${withTrustAdvice(response.error, hostAndPortOf(address))})`,
       timedOut: response.error === 'timeout',
       ...failedBy(response.error),
     }

@@ -91,6 +91,6 @@ function readOverHttp(source: Source, place: Place, reading: Reading): Promise<O
   const request = (): Promise<Output> =>
     source.url === undefined
       ? readPage(source, place, { ...reading, target, pods })
-      : readUrl(source, place, target.nodes, reading.limitS, pods, reading.isAction)
+      : readUrl(source, place, target, reading.limitS, pods, reading.isAction)
   return unlessRelayFailed(pods, request, ({ failure }) => failure !== undefined)
 }

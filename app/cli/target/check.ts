@@ -1,4 +1,5 @@
 // `haywire target check`: tests a target file against its cluster, and lists the scenarios that can run.
+import { writeFileSync } from 'node:fs'
 import { Command, Option } from 'commander'
 import { KeptBrowser, logOutOnInterrupt } from '../../../harness/access/browser/browser.ts'
 import { count } from '../../../reports/say.ts'
@@ -9,7 +10,7 @@ import { withDefaultBlastRadius } from '../../catalogue/consent.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { requireServices } from '../../targets/compose/require-services.ts'
 import { attach, type AttachOptions } from '../../targets/containers/attach.ts'
-import { findingName, inspectTarget, type TargetFinding } from '../../targets/inspect.ts'
+import { findingName, type TargetFinding } from '../../targets/inspect.ts'
 import { locatedIfReachable } from '../../targets/reachable.ts'
 import { withShardsIfFound } from '../../targets/shards.ts'
 import { readTargetFile } from '../../targets/target-file.ts'
@@ -30,6 +31,8 @@ import { plain, withControlsEscaped } from '../../../reports/redact.ts'
 import { replayCheck } from '../../targets/saved-check/replay.ts'
 import { saveCheck, type Witness } from '../../targets/saved-check/save.ts'
 import { requireRecorded } from '../../targets/saved-check/taped-tests.ts'
+import { inspectOfferingTrust, withTrusted, type Confirm } from './trust.ts'
+import { parseSource, readLimited } from '../../input/source.ts'
 
 export function checkCommand(): Command {
   return new Command('check')
@@ -88,16 +91,32 @@ async function checkCluster(read: Target, file: string, options: Options, { prin
   using _logout = logOutOnInterrupt()
   if (yes === target.name) for (const line of footprintOf(target)) print(line)
   opened?.(target)
-  await testTarget(target, file, options, print)
+  // A saved check has one answer to each request, so its tests cannot be repeated.
+  await testTarget(target, file, options, print, options.save === undefined ? confirm : undefined)
 }
 
-async function testTarget(target: Target, file: string, options: Options, print: Witness['print']): Promise<void> {
+async function testTarget(
+  written: Target,
+  file: string,
+  options: Options,
+  print: Witness['print'],
+  confirm?: Confirm,
+): Promise<void> {
   const { json, accept } = options
-  const findings = await inspectTarget(target, {
-    found: finding => print(describeFinding(finding)),
-    say: print,
-    signal: new AbortController().signal,
-  })
+  const { findings, trusted } = await inspectOfferingTrust(
+    written,
+    {
+      found: finding => print(describeFinding(finding)),
+      say: print,
+      signal: new AbortController().signal,
+    },
+    confirm,
+  )
+  const target = trusted ? { ...written, trustedCertificates: trusted } : written
+  if (trusted) {
+    writeFileSync(file, withTrusted(parseSource(readLimited(file), file).document, trusted))
+    print(`\nadded to ${file}: trustedCertificates`)
+  }
   const untested = untestedIn(target)
   for (const line of untestedLines(untested)) print(line)
   const healthy = findings.some(({ what, works }) => what === 'health' && works)

@@ -108,7 +108,7 @@ export async function newFromCompose(
     ...missingKeysOf(answers),
     ...(offer ? ['add      `dataDirectories`, as the file suggests: without it, durability is not tested'] : []),
   ]
-  await writeTested(formed, { path, text, notes: remarks }, say)
+  await writeTested(formed, { path, text, notes: remarks }, say, answers.asker)
 }
 
 /** Suggests the first node's volumes. The key is commented out, because an empty disk would replace their data. */

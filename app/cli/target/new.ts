@@ -20,7 +20,6 @@ import { inheritPreset, offerPresetOverSsh, softwareKeys } from './preset.ts'
 import { askWorkload } from './workload.ts'
 import { findRoot } from './root.ts'
 import { chooseTopics } from './topics.ts'
-import { trustPages } from './trust.ts'
 import { tryOut } from './try-out.ts'
 import { writeTested } from './write-tested.ts'
 import { displayId, displayIds, storedId } from '../../../harness/history/stored-ids.ts'
@@ -138,7 +137,6 @@ export async function newTarget(
   const askTopics = await chooseTopics(system.setup, answers, say)
   if (asker) await askOwn(told, askTopics)
   if (inventory === undefined) await findRoot(answers, options.root, say)
-  await trustPages(system, answers, path.slice(0, -extname(path).length || undefined), say)
   await askPower(answers)
   await askOutageLimit(answers, system.setup, say)
   const { thing = 'thing' } = system.allWrites[0] ?? {}
@@ -155,7 +153,7 @@ export async function newTarget(
   const target = readTargetText(Buffer.from(text), path)
   say('\nTesting the new target file:')
   const notes = [...answers.variables].map(variable => `set      export ${variable}=…`)
-  await writeTested(target, { path, text, notes }, say)
+  await writeTested(target, { path, text, notes }, say, asker)
 }
 
 async function askSystem(answers: Answers, asked: string | undefined): Promise<System> {

@@ -1,34 +1,50 @@
-// Asks whether to trust the unknown CA of a web UI, and saves its certificate next to the target file.
-import { writeFileSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { strangeIssuerOf, type Issuer } from '../../../harness/access/http/certificate.ts'
-import type { System } from '../../../harness/systems/contract/system.ts'
+// Tests a target, and offers to pin the certificates that it refuses, as SSH does with an unknown host key.
+import type { Document } from 'yaml'
+import { takeStrangers, type Stranger } from '../../../harness/access/http/trust.ts'
 import type { Target } from '../../../harness/target/target.ts'
-import type { Answers } from './answers.ts'
+import { inspectTarget, type InspectOptions, type TargetFinding } from '../../targets/inspect.ts'
 
-/** `path` is that of the target file, without its extension. */
-export async function trustPages(
-  { setup: { certificates } }: System,
-  answers: Answers,
-  path: string,
-  say: (line: string) => void,
-): Promise<void> {
-  if (!certificates || answers.get(certificates.key) !== undefined) return
-  const issuers = new Map<string, Issuer>()
-  for (const url of certificates.urls(answers.content as unknown as Target)) {
-    const issuer = await strangeIssuerOf(url).catch((error: Error) => {
-      say(error.message)
-      return undefined
-    })
-    if (!issuer || issuers.has(issuer.fingerprint)) continue
-    const who =
-      `${url} has a certificate from ${issuer.name}, which this machine does not trust ` +
-      `(SHA-256 ${issuer.fingerprint})`
-    if (!answers.asker) answers.missing.push(`--set ${certificates.key}=file:/path/of/its/certificate; ${who}`)
-    else if (await answers.asker.confirm(`${who}. Trust it?`)) issuers.set(issuer.fingerprint, issuer)
+export type Confirm = (question: string) => Promise<boolean>
+
+interface Inspected {
+  findings: TargetFinding[]
+  /** all of `trustedCertificates`, if the user has added any */
+  trusted?: string[]
+}
+
+/** Tests again after the user has trusted a certificate. Without `confirm`, it says what to add to the file. */
+export async function inspectOfferingTrust(
+  target: Target,
+  options: Required<InspectOptions>,
+  confirm: Confirm | undefined,
+): Promise<Inspected> {
+  const findings = await inspectTarget(target, options)
+  const strangers = takeStrangers()
+  if (strangers.length === 0 || findings.every(({ works }) => works)) return { findings }
+  if (!confirm) {
+    options.say(describeStrangers(strangers))
+    return { findings }
   }
-  if (issuers.size === 0) return
-  const file = resolve(`${path}-ca.pem`)
-  writeFileSync(file, [...issuers.values()].map(({ pem }) => pem).join(''))
-  answers.set(certificates.key, `file:${file}`)
+  const added: string[] = []
+  for (const { at, subject, fingerprint } of strangers) {
+    const shown = `${at} shows an untrusted certificate for ${JSON.stringify(subject)} (SHA-256 ${fingerprint})`
+    if (await confirm(`${shown}. Is that the server's certificate?`)) added.push(fingerprint)
+  }
+  if (added.length === 0) return { findings }
+  const trusted = [...(target.trustedCertificates ?? []), ...added]
+  return { trusted, ...(await inspectOfferingTrust({ ...target, trustedCertificates: trusted }, options, confirm)) }
+}
+
+/** The text of a target file with these fingerprints. */
+export function withTrusted(file: Document, trusted: string[]): string {
+  file.set('trustedCertificates', trusted)
+  return file.toString({ lineWidth: 0 })
+}
+
+function describeStrangers(strangers: Stranger[]): string {
+  return [
+    '\nNothing was sent to servers with these certificates. Verify their SHA-256 fingerprints, then add to the file:',
+    'trustedCertificates:',
+    ...strangers.map(({ at, subject, fingerprint }) => `  - ${fingerprint} # ${at}, for ${JSON.stringify(subject)}`),
+  ].join('\n')
 }

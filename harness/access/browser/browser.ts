@@ -14,6 +14,7 @@ import { stopSignals } from '../../host/stop-signals.ts'
 import { socketFolder } from '../../host/socket-folder.ts'
 import { isReplaying } from '../../tape.ts'
 import { absentBrowser } from './absent-browser.ts'
+import { trustProxyFlag } from './browser-proxy.ts'
 
 /**
  * Preferred, as a headless shell needs half the startup time and CPU of a full browser. Debian's command of that name
@@ -171,6 +172,7 @@ function optionsFor(executablePath: string, folder: string): LaunchOptions {
       '--proxy-server=direct://',
       // A reload of an error page could repeat an action.
       '--disable-auto-reload',
+      trustProxyFlag(),
       ...(rules.length > 0 ? [`--host-resolver-rules=${rules.join(',')}`] : []),
       // Chromium's sandbox refuses to run as root.
       ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),

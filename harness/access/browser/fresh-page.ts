@@ -1,14 +1,28 @@
 // Opens pages that always ask the server, so that nothing is judged from the browser's cache.
-import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { markScriptedLinks } from './scripted-links.ts'
 import { follow } from './trail.ts'
+import { isReplaying } from '../../tape.ts'
+import { startBrowserProxy, type BrowserProxy, type Route } from './browser-proxy.ts'
 
-export const contextOptions: BrowserContextOptions = {
-  // The browser does not know the twin's CA. The certificate is verified by probes/http.ts instead.
-  ignoreHTTPSErrors: true,
-  viewport: { width: 1280, height: 900 },
-  reducedMotion: 'reduce',
-  serviceWorkers: 'block',
+export type HttpLogin = Pick<BrowserContextOptions, 'httpCredentials'>
+
+/** A session whose TLS connections are all verified. */
+export async function verifyingContext(
+  browser: Browser,
+  route: Route,
+  login: HttpLogin = {},
+): Promise<{ context: BrowserContext; proxy: BrowserProxy | undefined }> {
+  const proxy = isReplaying() ? undefined : await startBrowserProxy(route)
+  const context = await browser.newContext({
+    ...login,
+    ...(proxy && { proxy: proxy.settings }),
+    viewport: { width: 1280, height: 900 },
+    reducedMotion: 'reduce',
+    serviceWorkers: 'block',
+  })
+  context.on('close', () => proxy?.close())
+  return { context, proxy }
 }
 
 /** If a connection that was used before breaks, Chromium silently sends the request again, even a POST. */

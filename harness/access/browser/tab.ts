@@ -1,11 +1,11 @@
 // One browser tab that loads pages with a user's timeout, and drops its connections after a failed load.
-import type { BrowserContext, BrowserContextOptions, Page, Response } from 'playwright-core'
+import type { BrowserContext, Page, Response } from 'playwright-core'
 import { AccessError } from '../../access.ts'
 import { giveUpPage } from '../../scenario/steps/notes.ts'
 import type { KeptBrowser } from './browser.ts'
-import { contextOptions, freshPageIn } from './fresh-page.ts'
+import { freshPageIn, verifyingContext, type HttpLogin } from './fresh-page.ts'
 import { readStorage, restoreStorage, type WebStorage } from './web-storage.ts'
-import type { BrowserProxy } from '../../kubernetes/clients/browser-proxy.ts'
+import type { BrowserProxy, Route } from './browser-proxy.ts'
 
 /** How long a user waits for a page. The pages normally load in about 50 ms. */
 export const pageLimitMs = 4000
@@ -33,8 +33,8 @@ export type Cookies = Awaited<ReturnType<BrowserContext['cookies']>>
 
 export class Tab {
   readonly #browser: KeptBrowser
-  readonly #login: Pick<BrowserContextOptions, 'httpCredentials'>
-  readonly #startProxy: (() => Promise<BrowserProxy>) | undefined
+  readonly #login: HttpLogin
+  readonly #route: Route
   #proxy: BrowserProxy | undefined
   #context: BrowserContext | undefined
   #page: Page | undefined
@@ -47,12 +47,8 @@ export class Tab {
   #loads = 0
 
   /** Opens nothing until the first page is requested. `login` is for HTTP authentication. */
-  constructor(
-    browser: KeptBrowser,
-    login: Pick<BrowserContextOptions, 'httpCredentials'> = {},
-    startProxy?: () => Promise<BrowserProxy>,
-  ) {
-    this.#startProxy = startProxy
+  constructor(browser: KeptBrowser, route: Route, login: HttpLogin = {}) {
+    this.#route = route
     this.#login = login
     this.#browser = browser
   }
@@ -120,8 +116,7 @@ export class Tab {
       if (error instanceof NoPage) throw error
       // A page whose script or data was dropped stays empty, and a repeated load has less time.
       if (this.#drops > earlierDrops) throw hostChanged(error)
-      const word = wordOf(error as Error)
-      throw new NoPage(word.startsWith('SOCKS_') ? (this.#proxy?.lastFailure ?? word) : word, { cause: error })
+      throw new NoPage(failureAt(this.#proxy, error) ?? wordOf(error as Error), { cause: error })
     }
   }
 
@@ -164,12 +159,9 @@ export class Tab {
 
   async #openPage(): Promise<Page> {
     const browser = await this.#browser.launched()
-    this.#proxy ??= await this.#startProxy?.()
-    this.#context = await browser.newContext({
-      ...this.#login,
-      ...(this.#proxy && { proxy: { server: this.#proxy.server } }),
-      ...contextOptions,
-    })
+    const { context, proxy } = await verifyingContext(browser, this.#route, this.#login)
+    this.#context = context
+    this.#proxy = proxy
     this.#hasKeptConnection = false
     this.#context.on('response', response => {
       this.#hasKeptConnection ||= /keep-alive/i.test(response.headers().connection ?? '')
@@ -262,6 +254,12 @@ export function hostChanged(cause: unknown): AccessError {
     'Chromium dropped the request because a network interface of this host appeared or disappeared',
     { cause },
   )
+}
+
+/** The true reason, if the browser's error is how it sees a connection that its proxy has given up. */
+export function failureAt(proxy: BrowserProxy | undefined, error: unknown): string | undefined {
+  const isOfProxy = /net::ERR_(?:SOCKS_|CONNECTION_CLOSED|EMPTY_RESPONSE)/.test((error as Error).message)
+  return isOfProxy ? proxy?.lastFailure : undefined
 }
 
 /** `timeout`, `refused`, `unreachable`, `reset`, or the browser's first line. */

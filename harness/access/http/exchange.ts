@@ -2,13 +2,15 @@
 // effect.
 import { request, type IncomingHttpHeaders } from 'node:http'
 import { connect, type Socket, isIP } from 'node:net'
-import { connect as connectTls, type SecureContext, TLSSocket, createSecureContext } from 'node:tls'
+import type { SecureContext } from 'node:tls'
 import { note } from '../../scenario/steps/notes.ts'
 import { wireWord } from '../../endpoints/wire-error.ts'
 import { asEvidence } from '../../text/secrets-in-text.ts'
 import { limited } from '../../time/deadline.ts'
 import { taped } from '../../tape.ts'
 import { httpQuestion, sessionsIn } from './taped-request.ts'
+import { tlsContext } from './tls-context.ts'
+import { connectVerified, trusting, type Trust, type Verify } from './trust.ts'
 
 export interface HttpPlace {
   host: string
@@ -17,8 +19,9 @@ export interface HttpPlace {
   secureContext?: SecureContext
   /** the name in the server's certificate, if it differs from the host */
   certifiedAs?: string
-  /** replaces the usual verification of the certificate; if it returns an error, nothing is sent */
-  verify?: (socket: TLSSocket) => string | undefined
+  pinned?: Trust['pinned']
+  /** replaces the usual verification of the certificate */
+  verify?: Verify
 }
 
 export interface HttpRequest {
@@ -90,7 +93,7 @@ export async function exchangeAt(
           host,
           port: Number(url.port || 443),
           ...tls,
-          secureContext: tls.secureContext ?? createSecureContext(),
+          secureContext: tls.secureContext ?? tlsContext({}),
           certifiedAs: tls.certifiedAs ?? (isIP(host) ? undefined : host),
         }
   const wanted = { method, path: url.pathname + url.search, headers: { host: url.host, ...headers }, body }
@@ -121,20 +124,20 @@ function inLines(body: string): string {
 }
 
 function connected(
-  { host, port, secureContext, certifiedAs, verify }: HttpPlace,
+  { host, port, secureContext, certifiedAs, pinned, verify = trusting({ host, port }, pinned) }: HttpPlace,
   limitMs: number,
   signal: AbortSignal | undefined,
 ): Promise<Socket | { error: string }> {
   return new Promise(resolve => {
+    // No part of the request has been written before this.
+    const ready = (): void => {
+      settle()
+      resolve(socket)
+    }
+    const name = certifiedAs === undefined ? {} : { servername: certifiedAs }
     const socket = secureContext
-      ? connectTls({
-          host,
-          port,
-          secureContext,
-          ...(certifiedAs === undefined ? {} : { servername: certifiedAs }),
-          ...(verify && { rejectUnauthorized: false }),
-        })
-      : connect({ host, port })
+      ? connectVerified({ host, port, secureContext, ...name }, verify, ready)
+      : connect({ host, port }, ready)
     const failed = (error: string): void => {
       settle()
       socket.on('error', () => undefined)
@@ -152,13 +155,6 @@ function connected(
     signal?.addEventListener('abort', stop, { once: true })
     socket.once('error', error => failed(wireWord(error)))
     socket.once('close', () => failed('reset'))
-    // No part of the request has been written before this event.
-    socket.once(secureContext ? 'secureConnect' : 'connect', () => {
-      const distrust = socket instanceof TLSSocket ? verify?.(socket) : undefined
-      if (distrust !== undefined) return failed(distrust)
-      settle()
-      resolve(socket)
-    })
   })
 }
 

@@ -4,6 +4,7 @@ import type { TLSSocket, PeerCertificate } from 'node:tls'
 import { AccessError } from '../../access.ts'
 import { sayMs } from '../../time/duration.ts'
 import { exchangeAt } from '../http/exchange.ts'
+import { plainHex } from '../http/trust.ts'
 
 /** Slow BMCs need several seconds just for the handshake. */
 const answerLimitMs = 20_000
@@ -81,12 +82,4 @@ function whyUntrusted(socket: TLSSocket, pinned: string | undefined): string | u
     ? `an untrusted certificate (${String(socket.authorizationError)}); ` +
         `if it is the right one, pin it: certificate: ${shown}`
     : `a certificate that differs from the pinned one: ${shown}`
-}
-
-/** Normalizes a fingerprint, so that openssl's `sha256 Fingerprint=AB:CD…` equals `abcd…`. */
-export function plainHex(fingerprint: string): string {
-  return fingerprint
-    .replace(/^.*=/, '')
-    .replace(/[^0-9a-f]/gi, '')
-    .toLowerCase()
 }

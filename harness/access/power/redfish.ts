@@ -2,11 +2,12 @@
 import { z } from 'zod'
 import { AccessError, type Power, type PowerState } from '../../access.ts'
 import { readSecret, secretRef } from '../secrets.ts'
-import { plainHex, type BmcAnswer } from './bmc-request.ts'
+import type { BmcAnswer } from './bmc-request.ts'
 import { withBmcTrial } from './bmc-trial.ts'
 import type { Driver } from './driver.ts'
 import { RedfishLogin } from './redfish-login.ts'
 import { settleMs, switchedBy, type MachineState } from './switching.ts'
+import { fingerprint } from '../../target/keys/fields.ts'
 
 const schema = z.strictObject({
   driver: z.literal('redfish').describe('`redfish` controls BMCs through their Redfish API.'),
@@ -20,9 +21,7 @@ const schema = z.strictObject({
         url: z
           .url({ protocol: /^https?$/, error: 'must be the address of a BMC, like https://192.0.2.11' })
           .describe("The BMC's URL: `https://192.0.2.11`."),
-        certificate: z
-          .string()
-          .refine(text => plainHex(text).length === 64, 'must be the SHA-256 fingerprint of a certificate: AB:CD:…')
+        certificate: fingerprint
           .optional()
           .describe('The SHA-256 fingerprint of its certificate, if this host does not trust the issuer.'),
         system: z

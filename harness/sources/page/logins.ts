@@ -11,7 +11,7 @@ export function accountOf({ login, loginSteps }: Source): string | undefined {
   return JSON.stringify([login?.user, login?.password, loginSteps?.flatMap(step => ('fill' in step ? step.with : []))])
 }
 
-/** Adds the login of the target's first page on the same server, or else the only login that this GUI has. */
+/** Adds the login and the CA of the target's first page on the same server, or else of this GUI's only login. */
 export function withLogin(source: Source, target: AnyTarget, server: string | undefined): Source {
   const { page = '' } = source
   const urlOf = (path = ''): string => (path.startsWith('/') ? (server ?? '') : path)
@@ -20,11 +20,12 @@ export function withLogin(source: Source, target: AnyTarget, server: string | un
     isSameGui(urlOf(one.page), urlOf(page), target),
   )
   const isOnlyLogin = new Set(known.map(accountOf)).size === 1
-  const { login, loginSteps, logoutSteps } =
+  const { login, loginSteps, logoutSteps, ca, serverName } =
     known.find(one => parsed(urlOf(one.page))?.origin === parsed(urlOf(page))?.origin) ??
     (isOnlyLogin ? known[0] : undefined) ??
     {}
-  return { ...(login && { login }), ...(loginSteps && { loginSteps }), ...(logoutSteps && { logoutSteps }), ...source }
+  const inherited = Object.entries({ login, loginSteps, logoutSteps, ca, serverName }).filter(([, value]) => value)
+  return { ...Object.fromEntries(inherited), ...source }
 }
 
 /** Whether a page with a full URL gets the login of a built-in product, whose GUI is at `url`. */

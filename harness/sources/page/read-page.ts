@@ -10,7 +10,7 @@ import { pictureOf } from '../../access/browser/picture.ts'
 import { NoPage, Tab } from '../../access/browser/tab.ts'
 import { noTrial, passwordTrial, type PasswordTrial } from '../../access/password-trial.ts'
 import { readSecret } from '../../access/secrets.ts'
-import { startBrowserProxy } from '../../kubernetes/clients/browser-proxy.ts'
+import type { Trust } from '../../access/http/trust.ts'
 import { relayOf } from '../../kubernetes/clients/relay.ts'
 import type { PodTarget } from '../../target/target.ts'
 import { loginComplaint, logoutWords } from '../../text/word-lists.ts'
@@ -44,7 +44,7 @@ export class PageSession {
   constructor(
     source: Source,
     browser: KeptBrowser,
-    { url, folder, pods }: { url: string; folder: string; pods?: PodTarget },
+    { url, folder, pods, trust }: { url: string; folder: string; pods?: PodTarget; trust?: Trust },
   ) {
     const { login } = source
     const httpCredentials = login && {
@@ -54,8 +54,8 @@ export class PageSession {
     }
     this.#tab = new Tab(
       browser,
+      { url, ...trust, relay: pods && relayOf(pods) },
       httpCredentials && { httpCredentials },
-      pods && (() => startBrowserProxy(relayOf(pods))),
     )
     this.#browser = browser
     this.#visit = { source, url }

@@ -4,7 +4,7 @@ import type { PodTarget } from '../../target/target.ts'
 import type { Source, SourceTarget } from '../keys.ts'
 import type { Output } from '../output.ts'
 import { requestAt } from '../encoding/request.ts'
-import { filledIn, type Place } from '../placeholders.ts'
+import { filledIn, serverNameAt, type Place } from '../placeholders.ts'
 import { folderOf, type ReadLimits } from '../read-command.ts'
 import { PageSession } from './read-page.ts'
 import { accountOf, withLogin } from './logins.ts'
@@ -23,18 +23,20 @@ interface PageReading extends ReadLimits {
 
 const sessions = new WeakMap<KeptBrowser, Map<string, PageSession>>()
 
-/** All pages of a server that have the same login share one session. */
+/** All pages of a server that have the same login and trust share one session. */
 export function readPage(written: Source, place: Place, reading: PageReading): Promise<Output> {
   const { key, target, browser, pods, signal, isAction, isValue } = reading
   const { url } = requestAt(written, place, isAction)
   // Only now is it known whether NODE is a node of the cluster, or a device.
   const source = withLogin({ ...written, page: url }, target, serverOf(target)?.url)
+  const { ca, serverName } = source
+  const trust = { ca, certifiedAs: serverName && serverNameAt(serverName, place), pinned: target.trustedCertificates }
   const account = accountOf(source)
   // Without a login, the entries of `checks` and `inSync` need not wait for each other.
   const isApart = account === undefined && /^(?:checks|inSync)\./.test(key)
-  const id = `${new URL(url).origin} ${isApart ? key : account && filledIn(account, place)}`
+  const id = `${new URL(url).origin} ${JSON.stringify(trust)} ${isApart ? key : account && filledIn(account, place)}`
   const known = sessions.get(browser) ?? new Map<string, PageSession>()
-  const session = known.get(id) ?? new PageSession(source, browser, { url, folder: folderOf(target), pods })
+  const session = known.get(id) ?? new PageSession(source, browser, { url, folder: folderOf(target), pods, trust })
   sessions.set(browser, known.set(id, session))
   const visit = { source, url, isAction, isValue, otherHosts: place.node ? hostsBesides(url, target) : [] }
   return taped(

@@ -19,8 +19,6 @@ export interface Setup<T extends Target = Target> {
   asks: readonly SetupQuestion<T>[]
   /** optional groups of questions, which the user chooses from a list */
   topics?: readonly SetupTopic[]
-  /** the pages whose certificates must be trusted, each with the key that names its CA */
-  certificates?: { key: string; urls(target: T): string[] }
   /** What a node's console says about the cluster. Rejects if it is not this product's console. */
   introduce(access: Access<T>, node: string, signal: AbortSignal): Promise<Introduction>
   /**

@@ -6,6 +6,9 @@ export interface WebUi {
   url: string
   username: string
   password: SecretRef
+  ca?: SecretRef | undefined
+  /** the name in its certificate, as a source writes it */
+  serverName?: string | undefined
   /** the wordings that each part of the login form may have */
   labels: Record<'username' | 'password' | 'send', readonly string[]>
 }

@@ -28,6 +28,7 @@ export function peerEndpointsOf(target: ExpresswayTarget): Endpoint[] {
               secure: true,
               ...(ca ? { ca: readSecret(ca) } : {}),
               ...(certifiedAs === undefined ? {} : { certifiedAs }),
+              pinned: target.trustedCertificates,
               path: '/login',
               everyMs: 500 * slower,
             },

@@ -18,6 +18,7 @@ import { oneFact } from './readings/results.ts'
 import { taped } from '../../tape.ts'
 import { AccessError } from '../../access.ts'
 import { Unreadable } from '../../unreadable.ts'
+import { sipOf } from './access/peer-trust.ts'
 
 /** Keyed by the names that scenarios and checks use in `needs`. */
 const kinds = {
@@ -50,8 +51,8 @@ const kinds = {
     where: ({ sip }) => sip !== undefined,
     async read({ node, target, signal }) {
       const own = target.nodes.find(({ name }) => name === node)
-      if (!own || !target.sip) return { told: 'not tried' }
-      const { sip } = target
+      const sip = sipOf(target)
+      if (!own || !sip) return { told: 'not tried' }
       return tapedAt(node, 'a SIP registration', async () => {
         const endpoint = singlePeerEndpoint(own, sip)
         try {

@@ -1,6 +1,5 @@
 // The questions and lookups with which `target new` creates an Expressway target file.
 import { isIP } from 'node:net'
-import { bracketed } from '../../text/ip-address.ts'
 import { shownAt } from '../../access/browser/tab.ts'
 import type { Acquaintance, Setup } from '../contract/setup.ts'
 import { ExpresswayConsole } from './access/console.ts'
@@ -29,11 +28,6 @@ export const setup: Setup<ExpresswayTarget> = {
       usual: () => '',
     },
   ],
-  certificates: {
-    key: 'web.ca',
-    urls: ({ nodes, web }) =>
-      nodes.map(({ addresses }) => `https://${bracketed(addresses.public ?? '')}:${web.port ?? 443}`),
-  },
   async introduce(access, node, signal) {
     const console = new ExpresswayConsole(access)
     const peers = await console.peers(node, signal).then(Object.keys, async (error: unknown) => {

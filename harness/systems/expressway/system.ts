@@ -30,7 +30,7 @@ import { forAny } from './for-any.ts'
 import { ownScenarios } from './own-scenarios.ts'
 import { setup } from './setup.ts'
 import { expresswayTargetSchema } from './target-schema.ts'
-import type { ExpresswayTarget } from './target.ts'
+import { certifiedName, type ExpresswayTarget } from './target.ts'
 import { presentation } from './presentation.ts'
 import { wordingFor, words } from './labels.ts'
 import { facts } from './facts/index.ts'
@@ -64,7 +64,8 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   words,
   webUi(target) {
     const { username, password, login: send } = wordingFor(target)
-    return { ...target.web, url: `https://NODE:${target.web.port}`, labels: { username, password, send } }
+    const serverName = certifiedName('NODE', target)
+    return { ...target.web, url: `https://NODE:${target.web.port}`, serverName, labels: { username, password, send } }
   },
   readings,
   facts,

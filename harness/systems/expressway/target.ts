@@ -1,4 +1,5 @@
 // The target keys specific to Expressway: the web UI, certificates to install, and the settings for SIP endpoints.
+import type { Trust } from '../../access/http/trust.ts'
 import type { ExpresswayTarget } from './target-schema.ts'
 
 export type { ExpresswayTarget }
@@ -6,7 +7,7 @@ export type { ExpresswayTarget }
 /** Why a machine cannot join the cluster or cannot be reset. */
 export type UnfitReason = NonNullable<ExpresswayTarget['unfit']>[string]
 
-export type SipAccess = NonNullable<ExpresswayTarget['sip']>
+export type SipAccess = NonNullable<ExpresswayTarget['sip']> & { trustAt(host: string): Trust }
 
 /** The certificates that scenarios upload. Healing installs `valid`. */
 export type NodeCertificates = NonNullable<ExpresswayTarget['certificates']>[string]

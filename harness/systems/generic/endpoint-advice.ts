@@ -24,7 +24,7 @@ const byError: [code: RegExp, advice: string][] = [
   [/CERT_HAS_EXPIRED|CERT_NOT_YET_VALID/, "The server's certificate is not valid now: renew it, or check the clocks"],
   [
     /DEPTH_ZERO_SELF_SIGNED/,
-    "The server's certificate is self-signed: save it, and add `ca: file:/path/to/certificate.pem`",
+    "The server's certificate is self-signed: `haywire target check` offers to add it to `trustedCertificates`",
   ],
   [
     /SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/,

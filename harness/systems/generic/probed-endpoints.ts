@@ -26,13 +26,14 @@ export function probedEndpointsOf({
   nodes,
   kubernetes,
   bounds: limits,
+  trustedCertificates: pinned,
   ...topology
 }: Pick<GenericTarget, 'doors' | 'nodes' | 'kubernetes'> &
-  Partial<Pick<GenericTarget, 'bounds' | 'services' | 'onThisHost' | 'client'>>): Endpoint[] {
+  Partial<Pick<GenericTarget, 'bounds' | 'services' | 'onThisHost' | 'client' | 'trustedCertificates'>>): Endpoint[] {
   const clientTimeoutMs = Math.min((limits?.outageMs ?? 0) + timeoutMs, longestMs)
   return Object.entries(endpoints).flatMap(([name, written]) => {
     if (!('url' in written)) return []
-    const endpoint = { clientTimeoutMs, ...written }
+    const endpoint = { clientTimeoutMs, pinned, ...written }
     const logins = hasLoginsAt(written, { ...topology, doors: endpoints, nodes }) && { hasLogins: true as const }
     const routeTo = (serving: readonly TargetNode[]): Pick<Endpoint, 'via'> => {
       const via = clientPodFor(endpoint, { kubernetes, nodes }) ?? jumpHostOf(endpoint, serving)
@@ -74,7 +75,7 @@ function urlOn(node: TargetNode, { url, ports }: NetworkEndpoint): string {
 
 function endpointAt(
   name: string,
-  endpoint: NetworkEndpoint & { clientTimeoutMs: number },
+  endpoint: NetworkEndpoint & { clientTimeoutMs: number; pinned: string[] | undefined },
   node?: TargetNode,
 ): Endpoint {
   const exact = exactReadOf(endpoint, node)

@@ -36,6 +36,7 @@ export function endpointsOf(target: SsmTarget): Endpoint[] {
         secure: true,
         ...(gui.ca ? { ca: readSecret(gui.ca) } : {}),
         ...(certifiedAs === undefined ? {} : { certifiedAs }),
+        pinned: target.trustedCertificates,
         path: readiness.path,
         orPaths: prefixes.slice(1).map(prefix => `${prefix}${readiness.path}`),
         serves: readiness.refusedWith,

@@ -72,7 +72,6 @@ export const setup: Setup<SsmTarget> = {
     { key: 'gui.password', asks: 'Password of the web GUI', secret: true },
     ...licensingQuestions,
   ],
-  certificates: { key: 'gui.ca', urls: ({ gui }) => [gui.url] },
   async introduce(access, node, signal) {
     const { status } = await new SsmConsole(access).haStatus(node, signal)
     const { cluster, replication } = status

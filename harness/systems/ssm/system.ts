@@ -6,7 +6,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import { recoveryWatch } from './limits.ts'
 import { ssmTargetSchema } from './target-schema.ts'
-import { mayMakeAccounts, portOf, type SsmTarget } from './target.ts'
+import { guiRoute, mayMakeAccounts, portOf, type SsmTarget } from './target.ts'
 import { byOwnCommands } from '../shared/rolling-upgrade.ts'
 import { rehearsedLoad, systemWith } from '../contract/system.ts'
 import { heldToken, SsmAccounts } from './workload/accounts.ts'
@@ -156,6 +156,9 @@ class OwnGuis {
       new SsmGui(
         { ...this.#target, gui: { ...this.#target.gui, url: urlAt(node.address('public'), this.#target) } },
         this.#browser,
+        1,
+        undefined,
+        guiRoute(this.#target),
       )
     this.#opened.set(node.name, gui)
     return gui

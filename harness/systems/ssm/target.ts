@@ -1,6 +1,8 @@
 // The SSM-specific parts of a target: the VIP, the GUI, and the surrounding machines.
 import { isIP } from 'node:net'
 import type { SsmTarget } from './target-schema.ts'
+import type { Route } from '../../access/browser/browser-proxy.ts'
+import { hostAndPortOf } from '../../endpoints/addresses.ts'
 
 export type { SsmTarget }
 
@@ -44,6 +46,11 @@ export function portOf({ gui }: Pick<SsmTarget, 'gui'>): number {
 export function certifiedName({ gui }: Pick<SsmTarget, 'gui'>): string | undefined {
   const { hostname } = new URL(gui.url)
   return isIP(hostname.replace(/^\[|\]$/g, '')) ? undefined : hostname
+}
+
+/** The servers have the certificate of the GUI's URL at their own addresses too. */
+export function guiRoute({ gui, trustedCertificates }: SsmTarget): Route {
+  return { url: gui.url, ca: gui.ca, certifiedAs: hostAndPortOf(new URL(gui.url)).host, pinned: trustedCertificates }
 }
 
 /** Maps each server's public address to its name. */

@@ -1,5 +1,5 @@
 // The endpoints that Haywire probes: the management VM's web UI and API, on whichever node the VM runs.
-import type { Endpoint } from '../../endpoints/endpoint.ts'
+import type { Endpoint, EndpointHttp } from '../../endpoints/endpoint.ts'
 import type { ZstackTarget } from './target.ts'
 import { wordingFor } from './labels.ts'
 
@@ -24,13 +24,13 @@ export function endpointsOf({ managementVm: { ui, api }, ...target }: ZstackTarg
       name: 'api',
       ...placeOf(api),
       everyMs,
-      http: { ...protocolOf(api), path: readyPath[0], post: isReady, everyMs: httpEveryMs },
+      http: { ...protocolOf(api, target), path: readyPath[0], post: isReady, everyMs: httpEveryMs },
     },
     {
       name: 'gui',
       ...placeOf(ui),
       everyMs: 250,
-      http: { ...protocolOf(ui), path: uiReadyPath[0], everyMs: httpEveryMs },
+      http: { ...protocolOf(ui, target), path: uiReadyPath[0], everyMs: httpEveryMs },
     },
   ]
 }
@@ -41,6 +41,9 @@ export function placeOf(url: string): { host: string; port: number } {
   return { host: hostname, port: Number(port || (protocol === 'https:' ? 443 : 80)) }
 }
 
-function protocolOf(url: string): { secure: boolean } {
-  return { secure: url.startsWith('https:') }
+function protocolOf(
+  url: string,
+  { trustedCertificates }: Partial<ZstackTarget>,
+): Pick<EndpointHttp, 'secure' | 'pinned'> {
+  return { secure: url.startsWith('https:'), pinned: trustedCertificates }
 }

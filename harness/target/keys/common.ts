@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { longestMs, tooLong } from '../../time/duration.ts'
 import { limitKeys } from '../limit-names.ts'
-import { absolutePath, folder, name, selectivePattern, shellCommand, type ValuesOf } from './fields.ts'
+import { absolutePath, fingerprint, folder, name, selectivePattern, shellCommand, type ValuesOf } from './fields.ts'
 import { ownReading } from './readings.ts'
 import { source } from './source.ts'
 
@@ -128,6 +128,10 @@ export const commonKeys = {
     .record(z.string(), serviceClock)
     .optional()
     .describe('By service, the commands that root runs to skew its clock.'),
+  trustedCertificates: z
+    .array(fingerprint)
+    .optional()
+    .describe('The SHA-256 fingerprints of server certificates to trust, whatever their issuer, names and dates.'),
   versionCommand: source.optional().describe("Prints the product's version on a node, for the acceptance report."),
   ignoreFirewallRules: selectivePattern
     .optional()

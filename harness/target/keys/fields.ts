@@ -61,6 +61,14 @@ export const secretRef = z.templateLiteral([z.enum(['env:', 'file:']), z.string(
   error: 'must refer to a secret as env:NAME or file:/path; a secret itself does not belong here',
 })
 
+/** As `openssl x509 -fingerprint -sha256` or a browser shows it. */
+export const fingerprint = z
+  .string()
+  .regex(
+    /^(?:.*=)?(?:[^\da-fA-F=]*[\da-fA-F]){64}[^\da-fA-F=]*$/,
+    'must be the SHA-256 fingerprint of a certificate: AB:CD:…',
+  )
+
 /** A reference is kept under the key `secret`, by which reports know what to redact. */
 export const maybeSecret = z.union(
   [

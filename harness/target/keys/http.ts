@@ -45,7 +45,9 @@ export const httpFields = {
   serverName: hostName
     .refine(name => isIP(name) === 0, 'must be a host name, not an address')
     .optional()
-    .describe("The name in the server's certificate and the `Host` header. `NODE` in it is the node's name."),
+    .describe(
+      "The name in the server's certificate, and the `Host` header of a `url`. `NODE` in it is the node's name.",
+    ),
 }
 
 /** `isVariable` says which further placeholders the request may use. */

@@ -151,7 +151,7 @@ const keysByKind = {
   command: ['exitCode', 'in', 'answers'],
   clientCommand: ['exitCode'],
   url: ['acceptStatus', ...Object.keys(httpFields)],
-  page: ['acceptStatus', 'login', 'loginSteps', 'logoutSteps', 'steps', 'module'],
+  page: ['acceptStatus', 'ca', 'serverName', 'login', 'loginSteps', 'logoutSteps', 'steps', 'module'],
 }
 
 export function sourceMistakes(source: Source, isVariable?: (name: string) => boolean): Mistake[] {

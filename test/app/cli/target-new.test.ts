@@ -11,7 +11,7 @@ import { askAt } from '../../../app/cli/target/ask.ts'
 import { Answers } from '../../../app/cli/target/answers.ts'
 import { loginOf } from '../../../app/cli/target/login.ts'
 import { newTarget } from '../../../app/cli/target/new.ts'
-import { certificate, serve, wellBehaved } from '../../harness/probes/misbehaving-server.ts'
+import { serve, wellBehaved } from '../../harness/probes/misbehaving-server.ts'
 import { startPair } from '../pair.ts'
 import { pathToFileURL } from 'node:url'
 
@@ -84,7 +84,6 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
     ['User of the web GUI'],
     ['Password of the web GUI', 'hush'],
     ['A local account for the licence scenarios'],
-    [`${url} has a certificate from`, true],
     ['Power driver', 'libvirt'],
     ['power.uri', 'test:///default'],
     ['power.domains.primary-node', 'vm-1'],
@@ -117,7 +116,6 @@ gui:
   url: ${url}
   username: admin
   password: env:LAB_7_GUI_PASSWORD
-  ca: file:${folder}/lab-7-ca.pem
 power:
   driver: libvirt
   uri: test:///default
@@ -127,7 +125,6 @@ power:
 limits:
   outage: 1min
 `)
-  expect(readFileSync(join(folder, 'lab-7-ca.pem'), 'utf8').trim()).toBe(certificate.trim())
   expect(said.slice(0, 3)).toEqual([
     expect.stringMatching(/^admin@127\.0\.0\.2 .* refuses the login: wrong password$/),
     'primary-node: active',

@@ -1,4 +1,5 @@
 // A server that misbehaves in every way that a client of a failing cluster can meet, on a loopback address.
+import { X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { createServer, type Server } from 'node:https'
@@ -17,6 +18,8 @@ MAoGCCqGSM49BAMCA0cAMEQCIFcYAgXQYjQodl+TjwEIWFP2B7AvPXO0Qzey6Rqf
 nEmYAiBsfFGotAnzQ3f8lIKrtOftNzfgkBx1FcnY6zxd3d0Gnw==
 -----END CERTIFICATE-----
 `
+/** For `trustedCertificates`. */
+export const pinned = [new X509Certificate(certificate).fingerprint256]
 export const key = `-----BEGIN PRIVATE KEY-----
 MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgpf2xN4/CPOHeG8bw
 35sVULKHqO6QEmvXF1wb+dMOtdOhRANCAAR2vT89InYYsP2lSpyOn7WLXezo7AtT

@@ -1,5 +1,6 @@
 // Fills the disks of the machines: names, certificates, the cluster's first configuration. Then writes the target file.
 import { execFileSync } from 'node:child_process'
+import { X509Certificate } from 'node:crypto'
 import { appendFileSync, chmodSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { timings } from './facts.ts'
 import { defects, type Defect, type Installation } from './machine.ts'
@@ -76,6 +77,8 @@ const denyList = [
 ]
 
 const hostKeys: string[] = []
+// What a factory reset installs. There is no root shell that could tell Haywire afterwards.
+const trustedCertificates: string[] = []
 for (const [i, { name, address, disk }] of nodes.entries()) {
   const etc = `${disk}/etc/expressway`
   mkdirSync(etc, { recursive: true })
@@ -83,6 +86,20 @@ for (const [i, { name, address, disk }] of nodes.entries()) {
   writeFileSync(`${disk}/etc/hosts`, hosts)
   certify(`${etc}/server`, `${name}.${domain}`)
   for (const ending of ['pem', 'key']) copyFileSync(`${etc}/server.${ending}`, `${lab}/${name}-valid.${ending}`)
+  openssl(
+    'req',
+    '-x509',
+    ...newKey,
+    '-days',
+    '365',
+    '-subj',
+    '/CN=cisco',
+    '-keyout',
+    `${etc}/factory.key`,
+    '-out',
+    `${etc}/factory.pem`,
+  )
+  trustedCertificates.push(new X509Certificate(readFileSync(`${etc}/factory.pem`)).fingerprint256)
   writeFileSync(`${etc}/ca.pem`, readFileSync(`${lab}/ca.pem`))
   execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', '', '-f', `${etc}/ssh_host_key`])
   hostKeys.push(readFileSync(`${etc}/ssh_host_key.pub`, 'utf8').trim())
@@ -162,6 +179,7 @@ const target = {
   })),
   web: { password: secret, domain, ca: `file:${lab}/ca.pem` },
   ...(variant !== 'ipv6' && { sip: { domain: sipDomain } }),
+  trustedCertificates,
   certificates: Object.fromEntries(certificates),
   power: {
     driver: 'commands',

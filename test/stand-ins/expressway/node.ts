@@ -1,5 +1,4 @@
 // One Expressway: boots from its own disk, joins its peers, and serves the console, the pages, the APIs and endpoints.
-import { execFileSync } from 'node:child_process'
 import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { openAlarms } from './alarms.ts'
 import { joinCluster } from './cluster.ts'
@@ -77,12 +76,8 @@ function resetToFactory(): void {
   for (const path of kept) next.settings[path] = database.get(path)
   next.settings['SystemUnit Name'] = ''
   database.reset(next)
-  const files = ['-keyout', '/etc/expressway/server.key', '-out', '/etc/expressway/server.pem']
-  execFileSync(
-    'openssl',
-    ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '365', '-subj', '/CN=cisco', ...files],
-    { stdio: 'ignore' },
-  )
+  for (const ending of ['pem', 'key'])
+    copyFileSync(`/etc/expressway/factory.${ending}`, `/etc/expressway/server.${ending}`)
   copyFileSync('/etc/expressway/server.pem', '/etc/expressway/ca.pem')
   rmSync(resetAtStart)
 }

@@ -1,6 +1,6 @@
 // What is in the database of a fresh cluster: one registered account with its products and licences.
 import type { Change, Row } from './database.ts'
-import { selfSigned } from './self-signed.ts'
+import { selfSigned } from '../../../harness/access/http/self-signed.ts'
 import { settings } from './settings.ts'
 
 const account = 'Northwind Lab'

@@ -112,6 +112,7 @@ async function getAsAdministrator(
   const { status, body: text } = await ask(path, node, target, signal, {
     headers: { authorization: `Basic ${Buffer.from(`${username}:${readSecret(password)}`).toString('base64')}` },
     secureContext: tlsContext({ ca: ca && readSecret(ca) }),
+    pinned: target.trustedCertificates,
   })
   const title = `${decodeURIComponent(path)} of ${nameOf(node)}`
   note(title, { title, text: () => asEvidence(text) })
@@ -141,7 +142,7 @@ async function ask(
   node: NodeLike,
   target: ExpresswayTarget,
   signal: AbortSignal,
-  options: Pick<HttpRequest, 'headers'> & Pick<HttpPlace, 'secureContext' | 'verify'>,
+  options: Pick<HttpRequest, 'headers'> & Pick<HttpPlace, 'secureContext' | 'pinned' | 'verify'>,
 ): Promise<HttpResponse> {
   const url = new URL(path, `https://${bracketed(webAddress(nameOf(node), target))}:${target.web.port}`)
   const certifiedAs = certifiedName(nameOf(node), target)

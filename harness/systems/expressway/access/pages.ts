@@ -21,7 +21,7 @@ import {
   readDenied,
   readTrusted,
 } from './page-contents.ts'
-import { pageWithinMs, type Opened, PeerSession } from './session.ts'
+import { pageWithinMs, type Opened, PeerSession, type SessionOptions } from './session.ts'
 import { wordsOf } from '../../../access/browser/secrets-on-page.ts'
 import { hasSelector } from '../../../values/exact-read.ts'
 import { layoutOnTape } from '../../../sources/page/taped-page.ts'
@@ -73,12 +73,12 @@ export class PeerPages {
     node: string,
     browser: KeptBrowser,
     timeoutFactor = 1,
-    { usesBookmarks = false, access }: { usesBookmarks?: boolean; access?: Sources } = {},
+    { usesBookmarks = false, access }: { usesBookmarks?: boolean; access?: Sources & SessionOptions['access'] } = {},
   ) {
     this.#target = target
     this.#node = node
     this.#sources = sourcesOf(access ?? { target })
-    this.#session = new PeerSession(target, node, browser, { timeoutFactor, usesBookmarks })
+    this.#session = new PeerSession(target, node, browser, { timeoutFactor, usesBookmarks, access })
     this.url = this.#session.url
     this.#words = wordingFor(target)
     this.#timeoutFactor = timeoutFactor

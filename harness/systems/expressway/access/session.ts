@@ -3,10 +3,10 @@ import type { BrowserContext, Cookie, Page, Response } from 'playwright-core'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { whenLoadFails } from '../../../access/browser/failed-load.ts'
 import { PageReader } from '../../../access/browser/page-reader.ts'
-import { contextOptions, freshPageIn } from '../../../access/browser/fresh-page.ts'
+import { freshPageIn, verifyingContext } from '../../../access/browser/fresh-page.ts'
 import { fields } from '../../../access/browser/phrases.ts'
 import type { Seen } from '../../../access/browser/page-query.ts'
-import { asLongAsItTakes, dropped, hostChanged, loadOnce } from '../../../access/browser/tab.ts'
+import { asLongAsItTakes, dropped, failureAt, hostChanged, loadOnce, NoPage } from '../../../access/browser/tab.ts'
 import { milliseconds, type Duration } from '../../../time/duration.ts'
 import { giveUpPage } from '../../../scenario/steps/notes.ts'
 import { either, limited } from '../../../time/deadline.ts'
@@ -20,6 +20,9 @@ import { saidOn } from './page-contents.ts'
 import { Unreadable } from '../../../unreadable.ts'
 import { NotObserved } from '../../../time/eventually.ts'
 import { isReplaying } from '../../../tape.ts'
+import type { Access } from '../../../access.ts'
+import type { BrowserProxy, Route } from '../../../access/browser/browser-proxy.ts'
+import { fingerprintByRoot, peerTrust } from './peer-trust.ts'
 
 /** A user would give up after this. A page that has to query an unresponsive peer takes a second. */
 export const pageWithinMs = 5000
@@ -29,6 +32,7 @@ const loginWithin: Duration = '30s'
 
 export interface Opened {
   context: BrowserContext
+  proxy: BrowserProxy | undefined
   page: Page
   reader: PageReader
   /** aborts when the browser shows its error page */
@@ -41,6 +45,7 @@ export interface SessionOptions {
   timeoutFactor: number
   /** returns to a page by its address, which takes a fraction of the CPU that the menus take */
   usesBookmarks: boolean
+  access?: Partial<Pick<Access, 'root'>> | undefined
 }
 
 export class PeerSession {
@@ -51,6 +56,7 @@ export class PeerSession {
   readonly #timeoutFactor: number
   readonly #usesBookmarks: boolean
   readonly #login: GuiLogin
+  readonly #route: () => Route
   #opened: Opened | undefined
   #asked: string | undefined
   #confirms = false
@@ -69,6 +75,11 @@ export class PeerSession {
     this.#words = wordingFor(target)
     this.#timeoutFactor = options.timeoutFactor
     this.#usesBookmarks = options.usesBookmarks
+    this.#route = () => ({
+      url: this.url,
+      ...peerTrust(node, target),
+      vouch: () => fingerprintByRoot(node, target, options.access),
+    })
     this.#login = new GuiLogin({
       trial: signal => productTrial(target, { ...target.web, at: 'GUI', place: this.url }, signal),
     })
@@ -192,8 +203,10 @@ export class PeerSession {
       return await this.visit(menus, read, signal, otherwise)
     } catch (error) {
       const cause: unknown = this.#opened?.failed.reason ?? error
+      const failure = failureAt(this.#opened?.proxy, cause)
       await this.giveUp()
       signal.throwIfAborted()
+      if (failure !== undefined) throw new NoPage(failure, { cause })
       throw dropped(cause) ? hostChanged(cause) : cause
     }
   }
@@ -209,7 +222,7 @@ export class PeerSession {
   /** Loads the start page, in the existing session if there is one. */
   async #load(signal: AbortSignal): Promise<{ opened: Opened; isOut: boolean }> {
     const browser = await this.#browser.launched()
-    const context = await browser.newContext(contextOptions)
+    const { context, proxy } = await verifyingContext(browser, this.#route())
     const page = await freshPageIn(context)
     // The page may ask for confirmation in a browser dialog. Accept only one that follows a deliberate button press.
     page.on('dialog', dialog => {
@@ -218,7 +231,7 @@ export class PeerSession {
       if (dialog.type() !== 'alert') this.#confirms = false
     })
     const reader = new PageReader(page, { within: `${pageWithinMs * this.#timeoutFactor}ms` })
-    const opened = { context, page, reader, failed: whenLoadFails(page), bookmarks: new Map<string, string>() }
+    const opened = { context, proxy, page, reader, failed: whenLoadFails(page), bookmarks: new Map<string, string>() }
     this.#opened = opened
     await context.addCookies(this.#cookies)
     await asLongAsItTakes(timeout => {

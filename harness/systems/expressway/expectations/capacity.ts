@@ -8,6 +8,7 @@ import { notChecked } from '../../../unreadable.ts'
 import { systemUnit } from '../access/system-unit.ts'
 import { capacityOf, type Capacity } from '../capacity-tables.ts'
 import type { Platform } from '../facts/machine.ts'
+import { sipOf } from '../access/peer-trust.ts'
 
 type Kind = 'audio calls' | 'video calls'
 
@@ -57,7 +58,8 @@ export async function expectToCarry(expressway: Expressway, kind: Kind, { rows }
     console,
     story,
   } = expressway
-  const { sip, small } = target
+  const { small } = target
+  const sip = sipOf(target)
   const [first] = nodes
   if (!sip || !first) return
   await story.expect(

@@ -16,6 +16,8 @@ import { systemUnit } from '../access/system-unit.ts'
 import { notChecked, Unreadable } from '../../../unreadable.ts'
 import { isBefore } from '../facts/machine.ts'
 import { blocksIn, plain, valuesCalled } from '../parse/wording.ts'
+import { isDistrust } from '../../../access/http/trust.ts'
+import { messageOf } from '../../../text/error-text.ts'
 
 /** The log lines that are expected when a peer does a factory reset. */
 export const factoryResetLines: ExpectedLine[] = [
@@ -179,7 +181,14 @@ export async function expectReset(
     every: '500ms',
     look: async signal => {
       const isSame = (await expressway.certificate(node, signal)) === before.certificate
-      const trusted = await expressway.pagesOf(node).trusted(signal)
+      const trusted = await expressway
+        .pagesOf(node)
+        .trusted(signal)
+        .catch((error: unknown) => {
+          if (isSame || before.keepsCertificates || hasRoot(cluster.target) || !isDistrust(messageOf(error)))
+            throw error
+          throw notChecked('only a root shell can verify the new certificate, so Haywire did not log in to the web UI')
+        })
       const wrong = [
         ...(isSame === before.keepsCertificates ? [] : [isSame ? 'the same certificate' : 'a new certificate']),
         ...before.trusted

@@ -5,6 +5,7 @@ import type { PollResult } from '../../../time/eventually.ts'
 import { singlePeerEndpoint, type SipEndpoint } from '../workload/sip-endpoints.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { Expressway } from './expectations.ts'
+import { sipOf } from '../access/peer-trust.ts'
 
 const check = 'endpoints-are-served'
 const follows = 'configuration-follows-the-primary'
@@ -63,7 +64,8 @@ export async function expectToServe(expressway: Expressway, nodes: readonly Clus
 
 /** Expects a call through any peer to reach a SIP endpoint that is registered with `home`. */
 export async function expectRouted(expressway: Expressway, home: ClusterNode, options: ExpectOptions): Promise<void> {
-  const { nodes, sip } = expressway.cluster.target
+  const { nodes } = expressway.cluster.target
+  const sip = sipOf(expressway.cluster.target)
   const at = nodes.find(({ name }) => name === home.name)
   if (!sip || !at) return
   await expectOnEachPeer(expressway, expressway.cluster.nodes, {
@@ -136,7 +138,8 @@ export async function registerAndVanish(
   { cluster: { target }, console, timeouts, story }: Expressway,
   node: ClusterNode,
 ): Promise<string | undefined> {
-  const { sip, nodes } = target
+  const { nodes } = target
+  const sip = sipOf(target)
   const own = nodes.find(({ name }) => name === node.name)
   if (!sip || !own) return undefined
   return story.expect(
@@ -206,7 +209,7 @@ async function expectOnEachPeer(
     look(endpoint: SipEndpoint, signal: AbortSignal): Promise<PollResult<unknown>>
   },
 ): Promise<void> {
-  const { sip } = target
+  const sip = sipOf(target)
   if (!sip) return
   for (const node of target.nodes.filter(({ name }) => nodes.some(each => each.name === name)))
     await story.expect(

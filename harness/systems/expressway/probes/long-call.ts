@@ -3,10 +3,13 @@ import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import type { SlowProbe } from '../../contract/system.ts'
 import { LongCall, type LongCallSample } from '../workload/long-call.ts'
 import type { ExpresswayTarget } from '../target.ts'
+import { sipOf } from '../access/peer-trust.ts'
 
 const periodMs = 2000
 
-export function longCallProbes({ nodes, sip, alone }: ExpresswayTarget): SlowProbe<ExpresswayTarget>[] {
+export function longCallProbes(target: ExpresswayTarget): SlowProbe<ExpresswayTarget>[] {
+  const { nodes, alone } = target
+  const sip = sipOf(target)
   if (!sip || alone) return []
   return nodes.map(node => ({
     probe: 'long-call',

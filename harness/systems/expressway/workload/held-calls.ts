@@ -7,6 +7,7 @@ import { callName, noStuckCalls, type CallFate } from '../checks/no-stuck-calls.
 import { ExpresswayConsole } from '../access/console.ts'
 import { LongCall } from './long-call.ts'
 import type { ExpresswayTarget } from '../target.ts'
+import { sipOf } from '../access/peer-trust.ts'
 
 /** Often enough to renew the caller's registration. */
 const pollEveryMs = 10_000
@@ -14,9 +15,9 @@ const pollEveryMs = 10_000
 const releasedWithin = '40s'
 
 export function heldCalls(target: ExpresswayTarget, access: Pick<Access, 'console'>): Held[] {
-  const { nodes, sip } = target
+  const sip = sipOf(target)
   const console = new ExpresswayConsole(access)
-  return sip ? nodes.map(node => new HeldCall(node.name, new LongCall(node, sip), console)) : []
+  return sip ? target.nodes.map(node => new HeldCall(node.name, new LongCall(node, sip), console)) : []
 }
 
 class HeldCall implements Held {

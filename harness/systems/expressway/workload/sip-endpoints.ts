@@ -8,6 +8,7 @@ import { wireWord } from '../../../endpoints/wire-error.ts'
 import { parameterIn, valueOf, type SipResponse } from '../access/sip/message.ts'
 import { openUserAgent, type UserAgent } from '../access/sip/user-agent.ts'
 import type { ExpresswayTarget, SipAccess } from '../target.ts'
+import { sipOf } from '../access/peer-trust.ts'
 
 /** Long enough to be refreshed in time, and short enough to expire soon if a run is killed. */
 export const expiresS = 60
@@ -181,14 +182,14 @@ export class SipEndpoint {
 /** Logs in with the target's SIP credentials, if it has any. */
 export function agentAt(
   host: string,
-  { port, transport, domain, username, password }: SipAccess,
+  { port, transport, domain, username, password, trustAt }: SipAccess,
   endpoint: { alias: string; tag: string },
   signal: AbortSignal,
   hungUp: (callId: string) => void,
 ): Promise<UserAgent> {
   return openUserAgent(
     { ...endpoint, domain },
-    { host, port, transport },
+    { host, port, transport, ...(transport === 'tls' && { trust: trustAt(host) }) },
     username === undefined || password === undefined ? undefined : { username, password: readSecret(password) },
     signal,
     hungUp,
@@ -206,7 +207,9 @@ function isGood(status: number): boolean {
 }
 
 /** One SIP endpoint per peer. Each tries the peers in a different order, so that they spread out after a loss. */
-export function endpointsOf({ nodes, sip, alone }: ExpresswayTarget): SipEndpoint[] {
+export function endpointsOf(target: ExpresswayTarget): SipEndpoint[] {
+  const { nodes, alone } = target
+  const sip = sipOf(target)
   if (!sip || alone) return []
   const peers = nodes.map(node => peerAt(node, sip))
   return peers.map((_, index) => new SipEndpoint([...peers.slice(index), ...peers.slice(0, index)], sip))

@@ -71,12 +71,13 @@ export function checkNamed(name: string, { checks = {} }: Target & InspectionKey
 /** A path gets its server. Only a page of the product's own GUI gets its login. */
 export function withServerAndLogin(source: ParsedSource, target: Target, ui: WebUi | undefined): ParsedSource {
   const path = source.page ?? source.url
-  if (ui && isProductPage(source, ui.url, target)) return { loginSteps: loginStepsOf(ui), ...source }
+  const trust = { ...(ui?.ca && { ca: ui.ca }), ...(ui?.serverName && { serverName: ui.serverName }) }
+  if (ui && isProductPage(source, ui.url, target)) return { ...trust, loginSteps: loginStepsOf(ui), ...source }
   if (!ui || !path?.startsWith('/')) return withServer(source, target)
   const address = ui.url.split('/', 3).join('/') + path
   return source.page === undefined
-    ? { ...source, url: address }
-    : { loginSteps: loginStepsOf(ui), ...source, page: address }
+    ? { ...trust, ...source, url: address }
+    : { ...trust, loginSteps: loginStepsOf(ui), ...source, page: address }
 }
 
 function loginStepsOf({ username, password, labels }: WebUi): LabelledStep[] {

@@ -6,7 +6,7 @@ import type { Seen, TextPattern } from '../../../access/browser/page-query.ts'
 import { NoPage, pageLimitMs, Tab, type Cookies } from '../../../access/browser/tab.ts'
 import { eventually, NotObserved } from '../../../time/eventually.ts'
 import { limited } from '../../../time/deadline.ts'
-import type { SsmTarget } from '../target.ts'
+import { guiRoute, type SsmTarget } from '../target.ts'
 import { AccountsPage, type Account } from './pages/accounts.ts'
 import { highAvailability, readHaPage, type HaPage, type ShownPage } from './pages/high-availability.ts'
 import { networkInterface, readNetworkPage, type NetworkPage } from './pages/network.ts'
@@ -22,6 +22,7 @@ import { Unreadable } from '../../../unreadable.ts'
 import type { Origin } from '../../shared/facts/read-facts.ts'
 import { haPageFrom } from '../facts/ha-page.ts'
 import { among, tokensOf } from '../parse/wording.ts'
+import type { Route } from '../../../access/browser/browser-proxy.ts'
 
 /** What to click from the workspace to reach a window: a tile, then tabs. Windows have no URLs. */
 export type Way = readonly TextPattern[]
@@ -53,13 +54,19 @@ export class SsmGui {
   readonly #timeoutFactor: number
 
   /** `access` is needed for the sources of the target file's `readings`. */
-  constructor(target: SsmTarget, browser: KeptBrowser, timeoutFactor = 1, access?: Pick<Access, 'readSource'>) {
+  constructor(
+    target: SsmTarget,
+    browser: KeptBrowser,
+    timeoutFactor = 1,
+    access?: Pick<Access, 'readSource'>,
+    route: Route = guiRoute(target),
+  ) {
     this.#access = { target, ...(access?.readSource && { readSource: access.readSource.bind(access) }) }
     this.#timeoutFactor = timeoutFactor
     this.#target = target
     this.#browser = browser
     this.#words = wordingFor(target)
-    this.#tab = new Tab(browser)
+    this.#tab = new Tab(browser, route)
     this.#login = new SsmLogin(target, pageLimitMs * timeoutFactor)
   }
 

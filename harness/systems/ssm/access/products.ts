@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { AccessError, type Access } from '../../../access.ts'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
-import type { TargetProduct } from '../target.ts'
+import { guiRoute, type SsmTarget, type TargetProduct } from '../target.ts'
 import { clickThrough } from './pages/click-through.ts'
 import { softwareCentral } from '../faults/central-behaviour.ts'
 import { fieldOf, NoPage, seen } from './page.ts'
@@ -50,7 +50,7 @@ export class SsmEnvironment {
 
   constructor(access: Access, browser: KeptBrowser) {
     this.#access = access
-    this.#tab = new Tab(browser)
+    this.#tab = new Tab(browser, guiRoute(access.target as SsmTarget))
   }
 
   /**

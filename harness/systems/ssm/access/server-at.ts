@@ -1,14 +1,13 @@
 // Finds which server answers at an address, with one HTTPS request on a new connection: no browser, no cache.
 import { isIPv6 } from 'node:net'
 import { readSecret } from '../../../access/secrets.ts'
-import { tlsContext } from '../../../access/http/tls-context.ts'
 import { ownerOf } from '../../../host/neighbours.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { limited } from '../../../time/deadline.ts'
 import { isElsewhere } from '../../../endpoints/endpoint.ts'
 import { prefixes, readiness } from '../endpoints.ts'
 import { certifiedName, ownAddresses, type SsmTarget } from '../target.ts'
-import { Agent } from 'node:https'
+import { agentFor } from '../../../probes/http.ts'
 import { send } from '../../../probes/http-request.ts'
 
 export interface SsmAnswer {
@@ -66,12 +65,14 @@ type Asked = { status: number } | { error: string; silent: boolean }
 
 async function ask(host: string, path: string, target: SsmTarget, signal: AbortSignal): Promise<Asked> {
   const { url, ca } = target.gui
-  const agent = new Agent({ secureContext: tlsContext({ ca: ca && readSecret(ca) }) })
-  const http = { secure: true, path, certifiedAs: certifiedName(target) }
+  const place = { host, port: Number(new URL(url).port || 443) }
+  const trust = { ca: ca && readSecret(ca), certifiedAs: certifiedName(target), pinned: target.trustedCertificates }
+  const http = { secure: true, path, ...trust }
+  const agent = agentFor(place, http, { keepAlive: false })
   using limit = limited(answerLimitMs, signal)
   let connected = false
   const response = await send(
-    { host, port: Number(new URL(url).port || 443), http, method: 'GET', path, body: undefined },
+    { ...place, http, method: 'GET', path, body: undefined },
     {
       agent,
       connectLimitMs,

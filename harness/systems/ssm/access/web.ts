@@ -49,6 +49,7 @@ export function placeAt(target: SsmTarget, port: number, ca: SecretRef | undefin
     host: target.vip,
     port,
     secureContext: tlsContext({ ca: ca && readSecret(ca) }),
+    pinned: target.trustedCertificates,
     servers: ownAddresses(target),
   }
 }

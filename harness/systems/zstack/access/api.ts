@@ -1,7 +1,6 @@
 // A client for the platform's REST API: one login, synchronous queries, and changes that run as asynchronous jobs.
 import { createHash } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import { createSecureContext } from 'node:tls'
 import type { Access } from '../../../access.ts'
 import {
   exchangeHttp,
@@ -17,6 +16,7 @@ import { placeOf } from '../endpoints.ts'
 import type { ZstackTarget } from '../target.ts'
 import { words } from '../labels.ts'
 import { passwordTrial } from '../../../access/password-trial.ts'
+import { tlsContext } from '../../../access/http/tls-context.ts'
 
 const prefix = words.apiPrefix.is
 const logInPath = '/accounts/login'
@@ -46,7 +46,7 @@ export type ApiOutcome =
     }
 
 /** The API's address, and an account. */
-export interface ApiLogin {
+export interface ApiLogin extends Pick<ZstackTarget, 'trustedCertificates'> {
   managementVm: Partial<ZstackTarget['managementVm']> &
     Pick<ZstackTarget['managementVm'], 'api' | 'username' | 'password'>
 }
@@ -74,10 +74,10 @@ export class ZstackApi implements AsyncDisposable {
   readonly #vm: ApiLogin['managementVm']
   #session: Promise<string> | undefined
 
-  constructor({ managementVm }: ApiLogin) {
+  constructor({ managementVm, trustedCertificates: pinned }: ApiLogin) {
     this.#vm = managementVm
     const { api } = managementVm
-    this.#place = { ...placeOf(api), ...(api.startsWith('https:') ? { secureContext: createSecureContext() } : {}) }
+    this.#place = { ...placeOf(api), ...(api.startsWith('https:') ? { secureContext: tlsContext({}), pinned } : {}) }
   }
 
   async logIn(timeouts: HttpTimeouts, signal?: AbortSignal): Promise<void> {

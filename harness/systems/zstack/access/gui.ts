@@ -46,7 +46,7 @@ export class ZstackGui {
     this.wording = wordingFor(target)
     this.#target = target
     this.#browser = browser
-    this.#tab = new Tab(browser)
+    this.#tab = new Tab(browser, { url: target.managementVm.ui, pinned: target.trustedCertificates })
   }
 
   /** A state or status that Haywire cannot read throws `Unreadable` when it is used. */

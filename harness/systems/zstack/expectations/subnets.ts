@@ -58,7 +58,7 @@ export async function expectServedFrom(
       within: timeouts.moved,
       every: '1s',
       async look(signal) {
-        await using api = new ZstackApi({ managementVm: { ...managementVm, api: url.origin } })
+        await using api = new ZstackApi({ ...cluster.target, managementVm: { ...managementVm, api: url.origin } })
         const { length } = await hostsIn(api, signal)
         return {
           value: length,

@@ -102,7 +102,7 @@ describe.skipIf(!findBrowser())('pages', { timeout: 120_000 }, () => {
 
   async function stateAfter(url: string, link: string | RegExp): Promise<string> {
     const [browser, signal] = [new KeptBrowser(), untilEnd()]
-    const tab = new Tab(browser)
+    const tab = new Tab(browser, { url: 'http://127.0.0.1/' })
     try {
       const page = await tab.page()
       await tab.goTo(page, url, signal, 30_000)

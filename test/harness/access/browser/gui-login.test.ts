@@ -10,7 +10,7 @@ import { SsmGui } from '../../../../harness/systems/ssm/access/gui.ts'
 import { ZstackGui } from '../../../../harness/systems/zstack/access/gui.ts'
 import { noBrowser } from '../../../no-browser.ts'
 import { untilEnd } from '../../../until-end.ts'
-import { serve } from '../../probes/misbehaving-server.ts'
+import { pinned, serve } from '../../probes/misbehaving-server.ts'
 
 process.env.HAYWIRE_TEST_PASSWORD = 'secret'
 const account = { username: 'admin', password: 'env:HAYWIRE_TEST_PASSWORD' }
@@ -38,16 +38,21 @@ afterAll(() => browser.close())
 /** Each returns a function that visits the GUI, and rejects unless it gets in. */
 const visitors = {
   ssm(url: string) {
-    const gui = new SsmGui({ gui: { url, ...account } }, browser, 2)
+    const gui = new SsmGui({ trustedCertificates: pinned, gui: { url, ...account } }, browser, 2)
     return () => gui.workspace(untilEnd())
   },
   zstack(ui: string, api: string) {
-    const gui = new ZstackGui({ managementVm: { ui, api, ...account } }, browser)
+    const gui = new ZstackGui({ trustedCertificates: pinned, managementVm: { ui, api, ...account } }, browser)
     return () => gui.visit(async () => undefined, untilEnd())
   },
   expressway(url: string) {
     const nodes = [{ name: 'expc01', addresses: { public: '127.0.0.1' } }]
-    const pages = new PeerPages({ nodes, web: { port: new URL(url).port, ...account } }, 'expc01', browser, 10)
+    const pages = new PeerPages(
+      { nodes, trustedCertificates: pinned, web: { port: new URL(url).port, ...account } },
+      'expc01',
+      browser,
+      10,
+    )
     return async () => {
       await pages.leavePage()
       await pages.overview(untilEnd())
@@ -55,7 +60,7 @@ const visitors = {
   },
   generic(url: string) {
     const loginSteps = [{ fill: 'Password', with: { secret: account.password } }, { click: 'Login' }]
-    const session = new PageSession({ loginSteps }, browser, { url, folder: '.' })
+    const session = new PageSession({ loginSteps }, browser, { url, folder: '.', trust: { pinned } })
     return async () => expect((await session.read({}, untilEnd())).text).toContain('all is well')
   },
 }
@@ -119,7 +124,10 @@ describe.skipIf(noBrowser)('a GUI login', { timeout: 120_000 }, () => {
     await once(api.listen(0, '127.0.0.1'), 'listening')
     const urls = { ui: `https://127.0.0.1:${web.port}/`, api: `http://127.0.0.1:${api.address().port}` }
     const signal = untilEnd()
-    const shown = await new ZstackGui({ managementVm: { ...urls, ...account } }, browser).visit(async reader => {
+    const shown = await new ZstackGui(
+      { trustedCertificates: pinned, managementVm: { ...urls, ...account } },
+      browser,
+    ).visit(async reader => {
       await reader.press('Status', signal)
       return reader.until('the page', seen => seen.phrases.map(({ text }) => text), signal)
     }, signal)

@@ -19,7 +19,7 @@ const menus = {
 
 describe.skipIf(findBrowser() === undefined)('a tab presses', { timeout: 180_000 }, () => {
   const browser = new KeptBrowser()
-  const tab = new Tab(browser)
+  const tab = new Tab(browser, { url: 'http://127.0.0.1/' })
   const server = createServer(({ url = '' }, response) => {
     const script = '<script>it.addEventListener("click", () => (document.title = "pressed"))</script>'
     response.writeHead(200, { 'content-type': 'text/html' }).end(decodeURIComponent(url.slice(1)) + script)

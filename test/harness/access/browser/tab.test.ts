@@ -8,6 +8,8 @@ import { AccessError } from '../../../../harness/access.ts'
 import { findBrowser, KeptBrowser } from '../../../../harness/access/browser/browser.ts'
 import { loadOnce, NoPage, shownAt, Tab } from '../../../../harness/access/browser/tab.ts'
 
+const route = { url: 'http://127.0.0.1/' }
+
 const signal = new AbortController().signal
 
 /** A browser whose page is there, until it is killed. */
@@ -42,7 +44,7 @@ test('the error names the page, unless the browser died', async () => {
 })
 
 test("a page that is refused is the product's", async () => {
-  const tab = new Tab(browser().kept)
+  const tab = new Tab(browser().kept, route)
   await expect(
     tab.attempt(async () => {
       await tab.page()
@@ -53,7 +55,7 @@ test("a page that is refused is the product's", async () => {
 
 test('a page that goes with its browser says nothing of the product', async () => {
   const { kept, kill } = browser()
-  const tab = new Tab(kept)
+  const tab = new Tab(kept, route)
   await expect(
     tab.attempt(async () => {
       await tab.page()
@@ -64,7 +66,7 @@ test('a page that goes with its browser says nothing of the product', async () =
 })
 
 test('nor does one whose renderer crashed', async () => {
-  const tab = new Tab(browser().kept)
+  const tab = new Tab(browser().kept, route)
   await expect(
     tab.attempt(async () => {
       await tab.page()
@@ -74,16 +76,19 @@ test('nor does one whose renderer crashed', async () => {
 })
 
 test('nor does a browser that cannot even open a page', async () => {
-  const tab = new Tab({
-    launched: async () => {
-      throw new Error('browserType.launch: Target page, context or browser has been closed')
-    },
-  } as unknown as KeptBrowser)
+  const tab = new Tab(
+    {
+      launched: async () => {
+        throw new Error('browserType.launch: Target page, context or browser has been closed')
+      },
+    } as unknown as KeptBrowser,
+    route,
+  )
   await expect(tab.attempt(() => tab.page(), signal)).rejects.toMatchObject({ name: 'AccessError', kind: 'broken' })
 })
 
 test('nor does one that drops what is under way, because the host got or lost an interface', async () => {
-  const tab = new Tab(browser().kept)
+  const tab = new Tab(browser().kept, route)
   await expect(
     tab.attempt(async () => {
       await tab.page()
@@ -94,7 +99,7 @@ test('nor does one that drops what is under way, because the host got or lost an
 
 test('a page that stays empty after a dropped request is unknown, but a refusal or a later timeout is not', async () => {
   const { kept, drop } = browser()
-  const tab = new Tab(kept)
+  const tab = new Tab(kept, route)
   const ending = (error: Error, meanwhile = () => {}): Promise<unknown> =>
     tab
       .attempt(async () => {
@@ -141,7 +146,7 @@ test.skipIf(findBrowser() === undefined)(
           .end('<meta http-equiv="refresh" content="1"><img src="/picture">')
     }).listen(0, '127.0.0.1')
     const kept = new KeptBrowser()
-    const tab = new Tab(kept)
+    const tab = new Tab(kept, route)
     try {
       await once(server, 'listening')
       const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`

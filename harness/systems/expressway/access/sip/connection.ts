@@ -1,7 +1,7 @@
 // The transport between a SIP endpoint and one peer: TCP, TLS or UDP.
 import { createSocket } from 'node:dgram'
 import { connect, isIPv6 } from 'node:net'
-import { connect as connectTls } from 'node:tls'
+import { connectVerified, tlsOptionsFor, trusting, type Trust } from '../../../../access/http/trust.ts'
 import { firstIn, written, type SipMessage } from './message.ts'
 
 export type Transport = 'tcp' | 'tls' | 'udp'
@@ -10,6 +10,7 @@ export interface PeerPort {
   host: string
   port: number
   transport: Transport
+  trust?: Trust | undefined
 }
 
 interface Connection {
@@ -33,13 +34,24 @@ export function openConnection(peer: PeerPort, receiver: Receiver, signal: Abort
   return peer.transport === 'udp' ? openUdp(peer, receiver, signal) : openTcp(peer, receiver, signal)
 }
 
-function openTcp({ host, port, transport }: PeerPort, receiver: Receiver, signal: AbortSignal): Promise<Connection> {
+function openTcp(
+  { transport, trust = {}, ...server }: PeerPort,
+  receiver: Receiver,
+  signal: AbortSignal,
+): Promise<Connection> {
   return new Promise((resolve, reject) => {
-    // The HTTPS probe verifies the peer's certificate, so the SIP endpoint need not know its CA.
+    const ready = (): void => {
+      signal.removeEventListener('abort', giveUp)
+      resolve({
+        own: hostAndPort(socket.localAddress ?? '', socket.localPort ?? 0),
+        send: message => void socket.write(written(message)),
+        close: () => socket.destroySoon(),
+      })
+    }
     const socket =
       transport === 'tls'
-        ? connectTls({ host, port, rejectUnauthorized: false })
-        : connect({ host, port, noDelay: true })
+        ? connectVerified(tlsOptionsFor(server, trust), trusting(server, trust.pinned), ready)
+        : connect({ ...server, noDelay: true }, ready)
     const giveUp = (): void => void socket.destroy(signal.reason as Error)
     if (signal.aborted) giveUp()
     signal.addEventListener('abort', giveUp, { once: true })
@@ -64,14 +76,6 @@ function openTcp({ host, port, transport }: PeerPort, receiver: Receiver, signal
       const error = why ?? Object.assign(new Error('the peer closed the connection'), { code: 'ECONNRESET' })
       reject(error)
       receiver.lost(error)
-    })
-    socket.once(transport === 'tls' ? 'secureConnect' : 'connect', () => {
-      signal.removeEventListener('abort', giveUp)
-      resolve({
-        own: hostAndPort(socket.localAddress ?? '', socket.localPort ?? 0),
-        send: message => void socket.write(written(message)),
-        close: () => socket.destroySoon(),
-      })
     })
   })
 }

@@ -5,9 +5,9 @@ import type { IncomingMessage } from 'node:http'
 import { createServer } from 'node:https'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { KeptBrowser } from '../../../../../harness/access/browser/browser.ts'
-import { contextOptions } from '../../../../../harness/access/browser/fresh-page.ts'
+import { verifyingContext } from '../../../../../harness/access/browser/fresh-page.ts'
 import { PeerPages } from '../../../../../harness/systems/expressway/access/pages.ts'
-import { certificate, key } from '../../../probes/misbehaving-server.ts'
+import { certificate, key, pinned } from '../../../probes/misbehaving-server.ts'
 import { noBrowser } from '../../../../no-browser.ts'
 
 /** multiplies the page timeouts, because these tests are about sessions and not speed */
@@ -52,7 +52,7 @@ beforeAll(async () => {
   process.env.TEST_PASSWORD = 'secret'
   const web = { username: 'admin', password: 'env:TEST_PASSWORD', port }
   const nodes = [{ name: 'expc01', addresses: { public: '127.0.0.1' } }]
-  target = { twin: false, nodes, web } as never
+  target = { twin: false, nodes, web, trustedCertificates: pinned } as never
   pages = new PeerPages(target, 'expc01', browser, slowHost)
 })
 afterAll(async () => {
@@ -106,7 +106,7 @@ test.skipIf(noBrowser).for([
 
 test.skipIf(noBrowser)('loads the start page even if an interface of this host appears meanwhile', async () => {
   const launched = await browser.launched()
-  const context = await launched.newContext(contextOptions)
+  const { context } = await verifyingContext(launched, { url: 'https://127.0.0.1', pinned })
   const page = await context.newPage()
   onTestFinished(() => void vi.restoreAllMocks())
   vi.spyOn(launched, 'newContext').mockResolvedValueOnce(context)

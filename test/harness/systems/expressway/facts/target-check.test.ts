@@ -10,7 +10,7 @@ import { untilEnd } from '../../../../until-end.ts'
 import { startSshServer } from '../../../access/ssh/ssh-server.ts'
 import { simulator } from './peer.ts'
 import { noBrowser } from '../../../../no-browser.ts'
-import { serve } from '../../../probes/misbehaving-server.ts'
+import { pinned, serve } from '../../../probes/misbehaving-server.ts'
 
 const menus = '<a href="/">System</a> <a href="/">Status</a> <a href="/">Overview</a> <a href="/out">Log out</a><p>X14'
 
@@ -30,7 +30,10 @@ async function findingsWith(keys: object): Promise<Record<string, string>> {
   )
   const nodes = [{ name: 'mil-exwc2', addresses: { public: '127.0.0.1' }, ssh: { ...ssh.to, user: 'admin' } }]
   const web = { port: ui.port, password: 'env:HAYWIRE_TEST_PASSWORD', domain: 'video.example.com' }
-  writeFileSync(file, JSON.stringify({ name: 'lab', system: 'expressway', nodes, web, ...keys }))
+  writeFileSync(
+    file,
+    JSON.stringify({ name: 'lab', system: 'expressway', nodes, web, trustedCertificates: pinned, ...keys }),
+  )
   const nothing = (): void => undefined
   const findings = await inspectTarget(readTargetFile(file), { found: nothing, say: nothing, signal: untilEnd() })
   return Object.fromEntries(

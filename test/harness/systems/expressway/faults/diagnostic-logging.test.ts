@@ -8,7 +8,7 @@ import {
 } from '../../../../../harness/systems/expressway/faults/diagnostic-logging.ts'
 import { faultContract } from '../../../faults/contract.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
-import { certificate, key } from '../../../probes/misbehaving-server.ts'
+import { certificate, key, pinned } from '../../../probes/misbehaving-server.ts'
 import { untilEnd } from '../../../../until-end.ts'
 import { noBrowser } from '../../../../no-browser.ts'
 
@@ -40,7 +40,7 @@ function access() {
   const { port } = server.address() as { port: number }
   const cluster = new MemoryCluster()
   const nodes = cluster.target.nodes.map(each => ({ ...each, addresses: { public: '127.0.0.1' } }))
-  return Object.assign(cluster, { target: { ...cluster.target, nodes, web: { port } } })
+  return Object.assign(cluster, { target: { ...cluster.target, nodes, web: { port }, trustedCertificates: pinned } })
 }
 
 faultContract({

@@ -3,6 +3,7 @@ import { endpointsOf, type SipEndpoint } from '../../../../../harness/systems/ex
 import type { ExpresswayTarget } from '../../../../../harness/systems/expressway/target.ts'
 import { limitThatPasses, until, untilEnd } from '../../../../until-end.ts'
 import { startRegistrars, type Registrar } from '../registrars.ts'
+import { pinned } from '../../../probes/misbehaving-server.ts'
 
 const registrationLimitMs = 1500
 
@@ -15,7 +16,7 @@ async function start(transport: 'tcp' | 'tls' | 'udp'): Promise<{
   const { port, registrars } = await startRegistrars(3, transport, signal)
   const nodes = registrars.map(({ host }, index) => ({ name: `peer-${index + 1}`, addresses: { public: host } }))
   const sip = { domain: 'example.test', prefix: 'hw', port, transport, network: 'public' }
-  const endpoints = endpointsOf({ nodes, sip } as unknown as ExpresswayTarget)
+  const endpoints = endpointsOf({ nodes, sip, web: {}, trustedCertificates: pinned } as unknown as ExpresswayTarget)
   return { signal, registrars, endpoints: endpoints as [SipEndpoint, SipEndpoint, SipEndpoint] }
 }
 

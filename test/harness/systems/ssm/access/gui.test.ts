@@ -3,7 +3,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { findBrowser, KeptBrowser } from '../../../../../harness/access/browser/browser.ts'
 import { SsmGui } from '../../../../../harness/systems/ssm/access/gui.ts'
 import { memoryTarget } from '../../../../memory-cluster.ts'
-import { serve, type TestServer } from '../../../probes/misbehaving-server.ts'
+import { pinned, serve, type TestServer } from '../../../probes/misbehaving-server.ts'
 import { untilEnd } from '../../../../until-end.ts'
 import { readNetworkPage } from '../../../../../harness/systems/ssm/access/pages/network.ts'
 
@@ -46,6 +46,7 @@ describe.skipIf(findBrowser() === undefined)('the pages', () => {
     new SsmGui(
       {
         ...memoryTarget,
+        trustedCertificates: pinned,
         gui: { url: `https://127.0.0.1:${port}`, username: 'admin', password: 'env:HAYWIRE_TEST_PASSWORD' },
       },
       shared,
