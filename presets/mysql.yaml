@@ -6,7 +6,7 @@ endpoints:
   sql: tcp://NODE:3306
   # Standbys and proxies accept connections while there is no primary, so only a query shows the whole outage.
   query:
-    command: eval "$SQL_FUNCTIONS"; on_primary "select 'served'"
+    command: eval "$SQL_FUNCTIONS"; on_primary "(select 'served')"
     expect: served
 onNodes:
   env:
@@ -99,6 +99,8 @@ onNodes:
 
       # guard [CASES] prints a statement that fails with the reason if a write could damage the server's replication.
       # The server would let root write even with read_only. Behind a VIP, the primary may have a source.
+      # ProxySQL then keeps the session on that server, and fails what its usual rule ^SELECT would send to a replica:
+      # https://github.com/sysown/proxysql/pull/2156. So a query that follows is in parentheses.
       guard() {
         no_vip=true
         [ -z "$vip" ] || no_vip=false
@@ -224,11 +226,11 @@ clientCommands:
     on_primary 'do 0'
     guarded=$(guard)
     while read -r name content; do
-      echo "$guarded; $(insertion "$name" "$content"); select '$name';"
+      echo "$guarded; $(insertion "$name" "$content"); (select '$name');"
     done | { connect "$server" --comments --unbuffered || echo 'the connection ended'; }
   refused: no primary took the statement
-  read: eval "$SQL_FUNCTIONS"; on_primary "select name from $records $ours"
-  readContent: eval "$SQL_FUNCTIONS"; on_primary "select name, content from $records $ours"
+  read: eval "$SQL_FUNCTIONS"; on_primary "(select name from $records $ours)"
+  readContent: eval "$SQL_FUNCTIONS"; on_primary "(select name, content from $records $ours)"
   remove: eval "$SQL_FUNCTIONS"; change "$use; delete from $records $ours"
 guarantees: [no-record-stored-twice]
 dataDirectories: [/var/lib/mysql, /bitnami/mysql/data]

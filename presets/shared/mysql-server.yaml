@@ -14,7 +14,8 @@ onNodes:
       user='' database=haywire client=mysql
       if setting USER; then user=$value; fi
       if setting DATABASE; then database=$value; fi
-      if [ -z "$MYSQL_PWD" ] && setting ROOT_PASSWORD; then
+      # Bitnami's replicas have only the password of their source's root.
+      if [ -z "$MYSQL_PWD" ] && { setting ROOT_PASSWORD || setting MASTER_ROOT_PASSWORD; }; then
         user=root
         export MYSQL_PWD="$value"
       elif [ -z "$MYSQL_PWD" ] && setting PASSWORD; then

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { presetCalled, type Variables } from './commands.ts'
 
-const { onNodes, clientCommands, run } = presetCalled('mariadb')
+const { endpoints, onNodes, clientCommands, run } = presetCalled('mariadb')
 
 const writable = 'Writable: 1\n'
 const readOnly = 'Writable: 0\n'
@@ -123,4 +123,23 @@ describe('a write', () => {
     const { status, stdout, stderr } = write({ ERROR })
     expect([status, stdout.trim(), new RegExp(clientCommands.refused).test(stderr)]).toEqual([1, servers, isRefused])
   })
+})
+
+test.for<[Variables, string]>([
+  [{ MYSQL_MASTER_ROOT_PASSWORD: 'of-source' }, '--user=root of-source'],
+  [{ MARIADB_MASTER_ROOT_PASSWORD: 'of-source', MARIADB_ROOT_PASSWORD: 'own' }, '--user=root own'],
+  [{}, '--user=app of-app'],
+])("with %j, a node of Bitnami's logs in as %s", ([variables, login]) => {
+  const script = 'mariadb() { echo "$1 $MYSQL_PWD"; }; eval "$SQL_FUNCTIONS"; on_node "do 0"'
+  expect(run(script, { MYSQL_USER: 'app', MYSQL_PASSWORD: 'of-app', ...variables }).stdout.trim()).toBe(login)
+})
+
+test.for([
+  ['query', endpoints.query?.command],
+  ...Object.entries(clientCommands).filter(([key]) => ['read', 'readContent', 'writeEach'].includes(key)),
+])("no statement of %s matches ProxySQL's rule for replicas", ([, command]) => {
+  const client = 'mariadb() { case $* in *--unbuffered) cat ;; *) echo "$@" ;; esac; }'
+  const variables = { HAYWIRE_ADDRESSES: 'a b', HAYWIRE_ENDPOINTS: 'proxy:6033' }
+  const { stdout } = run(`${client}\necho 'record content' | { ${String(command)}\n}`, variables)
+  expect(stdout.match(/; *\(?select /g)).toEqual(['; (select '])
 })
