@@ -44,15 +44,23 @@ onNodes:
       }
       # page PATH [ADDRESS] needs no login. A member's certificate need not name its address.
       page() {
-        curl -sSfgk --noproxy '*' ${cert:+--cert "$cert" --key "$key"} "$(url_of "${2:-$HAYWIRE_ADDRESS}")/$1"
+        curl -sSfgk --noproxy '*' ${source_address:+--interface "host!$source_address"} \
+          ${cert:+--cert "$cert" --key "$key"} "$(url_of "${2:-$HAYWIRE_ADDRESS}")/$1"
       }
+      # Only a connection that stays on this machine can start from the address that it goes to.
+      is_local() (source_address=$HAYWIRE_ADDRESS && page version > /dev/null 2>&1)
       # etcdctl refuses an option that is also in a variable. The login stays off the command line.
       on_node() (
         unset ETCDCTL_ENDPOINTS ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY ETCDCTL_INSECURE_SKIP_TLS_VERIFY
         unset ETCDCTL_PASSWORD ETCDCTL_WRITE_OUT
         [ -z "$login" ] || export ETCDCTL_USER="$login"
         if [ "$scheme" = https ]; then
-          set -- --insecure-transport=false --insecure-skip-tls-verify ${cert:+--cert "$cert" --key "$key"} "$@"
+          set -- --insecure-transport=false ${cert:+--cert "$cert" --key "$key"} "$@"
+          if [ -z "$login" ] || is_local; then
+            set -- --insecure-skip-tls-verify "$@"
+          else
+            set -- ${ca:+--cacert "$ca"} "$@"
+          fi
         fi
         etcdctl --endpoints "$(url_of "$HAYWIRE_ADDRESS")" "$@"
       )

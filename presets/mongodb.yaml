@@ -156,7 +156,7 @@ onNodes:
 
       async function logIn() {
         const options = require('querystring').stringify({
-          ...(ca || certificate ? { tls: true, tlsAllowInvalidHostnames: true } : {}),
+          ...(ca || certificate ? { tls: true, tlsAllowInvalidHostnames: Boolean(ca) || !password } : {}),
           ...(ca ? { tlsCAFile: ca } : {}),
           ...(certificate ? { tlsCertificateKeyFile: certificate } : {}),
           ...require('querystring').parse(MONGODB_OPTIONS),

@@ -27,13 +27,17 @@ onNodes:
             ${PATRONI_CTL_KEYFILE:+--key "$PATRONI_CTL_KEYFILE"} "$@" "$scheme://$host:${listen##*:}/$path" &&
             return
           code=$?
+          [ "$code" != 45 ] || echo "$HAYWIRE_ADDRESS is no address of this node, so it does not get the password" >&2
           [ "$code" = 35 ] || break
         done
         return "$code"
       }
 
+      # Only a change needs the login. Its connection must start from the address that it goes to, so it stays on this
+      # machine. curl exits 45 otherwise.
       api_login() {
-        [ -n "$PATRONI_RESTAPI_USERNAME" ] || return 0
+        [ "$path" = switchover ] && [ -n "$PATRONI_RESTAPI_USERNAME" ] || return 0
+        echo "interface = \"host!$HAYWIRE_ADDRESS\""
         printf '%s:%s\n' "$PATRONI_RESTAPI_USERNAME" "$PATRONI_RESTAPI_PASSWORD" |
           sed 's/[\\"]/\\&/g; s/.*/user = "&"/'
       }

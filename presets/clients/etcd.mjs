@@ -43,7 +43,7 @@ async function clientOf(places, shell) {
 async function readSettings(shell) {
   const /** @type {typeof shell} */ withSettings = command => shell(`eval "$ETCD_FUNCTIONS"; ${command}`)
   const [scheme, port, login] = await expanded(withSettings, ['$scheme', '$port', '$login'])
-  const { tls } = await tlsFrom(withSettings, { ca: '$ca', cert: '$cert', key: '$key' })
+  const { tls } = await tlsFrom(withSettings, { ca: '$ca', cert: '$cert', key: '$key' }, login)
   const [user, password = ''] = login.split(/:(.*)/s)
   return { port: Number(port), user, password, ...(scheme === 'https' && { tls }) }
 }

@@ -22,7 +22,11 @@ async function newClient(shell) {
       shell(`eval "$MONGODB_FUNCTIONS"; read_settings; choose_replica_set; ${command}`)
   const words = ['$servers', '$user', '$password', '$MONGODB_OPTIONS']
   const [servers, username, password, options] = await expanded(withSettings, words)
-  const { tls, hasFiles } = await tlsFrom(withSettings, { ca: '$ca', cert: '$certificate', key: '$certificate' })
+  const { tls, hasFiles } = await tlsFrom(
+    withSettings,
+    { ca: '$ca', cert: '$certificate', key: '$certificate' },
+    password,
+  )
   return new MongoClient(`mongodb://${servers.split(/\s+/).join(',')}/admin?${options}`, {
     ...(password && { auth: { username, password } }),
     ...(hasFiles && { tls: true, ...tls }),

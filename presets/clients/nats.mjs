@@ -50,7 +50,7 @@ async function readSettings(shell) {
   return {
     port: Number(/:(\d+)$/.exec(urls)?.[1] ?? 4222),
     login: { user, pass, auth_token: token },
-    ...(await tlsFrom(shell, { ca: '$NATS_CA', cert: '$NATS_CERT', key: '$NATS_KEY' })),
+    ...(await tlsFrom(shell, { ca: '$NATS_CA', cert: '$NATS_CERT', key: '$NATS_KEY' }, pass || token)),
   }
 }
 

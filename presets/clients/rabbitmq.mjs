@@ -58,7 +58,7 @@ async function readSettings(shell) {
   ])
   isOwnQueue = usersQueue !== queue
   const files = { ca: '$RABBITMQ_SSL_CACERTFILE', cert: '$RABBITMQ_SSL_CERTFILE', key: '$RABBITMQ_SSL_KEYFILE' }
-  const { tls, hasFiles } = await tlsFrom(shell, files)
+  const { tls, hasFiles } = await tlsFrom(shell, files, password)
   return { port: Number(port) || (hasFiles ? 5671 : 5672), login: { user, password, vhost }, ...(hasFiles && { tls }) }
 }
 

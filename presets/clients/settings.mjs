@@ -1,5 +1,5 @@
 // Reads a client's variables and certificates where client commands run, which may be a node's image.
-import { createSecureContext } from 'node:tls'
+import { createSecureContext, getCACertificates } from 'node:tls'
 
 /** @typedef {import('haywire').WorkloadContext['shell']} Shell */
 /** @typedef {import('node:tls').ConnectionOptions} Tls */
@@ -24,16 +24,19 @@ export async function expanded(shell, words) {
 }
 
 /**
- * `paths` are shell words. A CA verifies the server, but not its name, because clients connect to addresses.
- * @type {(shell: Shell, paths: Record<'ca' | 'cert' | 'key', string>) => Promise<{ tls: Tls, hasFiles: boolean }>}
+ * `paths` are shell words. The cluster's own CA verifies the server, but not its name, because clients connect to
+ * addresses. Without that CA, a password goes only to a server whose name a CA of this host has certified.
+ * @param {Shell} shell
+ * @param {Record<'ca' | 'cert' | 'key', string>} paths
+ * @param {string} password what the client will send, if anything
+ * @returns {Promise<{ tls: Tls, hasFiles: boolean }>}
  */
-export async function tlsFrom(shell, paths) {
+export async function tlsFrom(shell, paths, password) {
   const [ca, cert, key] = await Promise.all(
     [paths.ca, paths.cert, paths.key].map(path => shell(`[ -z "${path}" ] || cat -- "${path}"`)),
   )
-  const secureContext = createSecureContext({ ca, cert, key })
-  return {
-    tls: { secureContext, rejectUnauthorized: Boolean(ca), checkServerIdentity: () => undefined },
-    hasFiles: Boolean(ca || cert),
-  }
+  const trusted = ca || [...getCACertificates('default'), ...getCACertificates('system')]
+  const secureContext = createSecureContext({ ca: trusted, cert, key })
+  const verifying = ca ? { checkServerIdentity: () => undefined } : { rejectUnauthorized: password !== '' }
+  return { tls: { secureContext, ...verifying }, hasFiles: Boolean(ca || cert) }
 }

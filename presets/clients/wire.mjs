@@ -7,16 +7,18 @@ export class Wire {
   #unread = Buffer.alloc(0)
   /** @type {AsyncIterator<Buffer> | undefined} */
   #parts
+  #address
 
   /** @param {import('./client.mjs').Server} server */
   constructor({ address, port }) {
+    this.#address = address
     // The next read reports the error.
     this.socket = connect({ host: address, port, noDelay: true }).on('error', () => undefined)
   }
 
   /** @type {(options: import('./settings.mjs').Tls) => Promise<void>} */
   async startTls(options) {
-    this.socket = connectTls({ ...options, socket: this.socket }).on('error', () => undefined)
+    this.socket = connectTls({ ...options, host: this.#address, socket: this.socket }).on('error', () => undefined)
     this.#parts = undefined
     await once(this.socket, 'secureConnect')
   }

@@ -32,3 +32,14 @@ test.for([
 ])('a member that %s is not healthy', ([, code, role]) => {
   expect(['isPrimary', 'healthCheck'].map(key => run(key, `curl() { return ${code}; }`))).toEqual([role, code])
 })
+
+test.for([
+  ['its own address', 'root:sesame', 0, '--insecure-skip-tls-verify'],
+  ['an address that leads off the machine', 'root:sesame', 45, '--cacert ca.pem'],
+  ['such an address, without a login', '', 45, '--insecure-skip-tls-verify'],
+] as const)('etcdctl verifies the server unless no password leaves the machine: %s', ([, ETCDCTL_USER, code, flag]) => {
+  const mocks = `curl() { case $* in *'--interface host!db-1 '*) return ${code} ;; esac; }; etcdctl() { echo "$@" >&2; }`
+  expect(run('readContent', mocks, { ETCDCTL_USER, ETCDCTL_CACERT: 'ca.pem', HAYWIRE_ADDRESS: 'db-1' })).toContain(
+    `https://db-1:2379 ${flag} --insecure-transport=false get`,
+  )
+})

@@ -73,3 +73,13 @@ test.for<[string[], string, string]>([
   })
   expect([status, stderr.trim()]).toEqual([problem === '' ? 0 : 1, problem])
 })
+
+test('only a switchover has the login, and its connection cannot leave the node', () => {
+  const curl = `curl() { for url; do :; done; echo "$url" $(cat) >&2; }`
+  const variables = { HAYWIRE_ADDRESS: 'pg', PATRONI_RESTAPI_USERNAME: 'ada', PATRONI_RESTAPI_PASSWORD: 'sesame' }
+  const { stderr } = run(`${curl}\neval "$API_FUNCTIONS"; api cluster; api switchover`, variables)
+  expect(stderr.trim().split('\n')).toEqual([
+    'https://pg:8008/cluster',
+    'https://pg:8008/switchover interface = "host!pg" user = "ada:sesame"',
+  ])
+})
