@@ -21,10 +21,13 @@ const [own, other] = [selfSigned('gui.example'), selfSigned('someone-else.exampl
 const fingerprintOf = (pem: string): string => new X509Certificate(pem).fingerprint256
 const { signal } = new AbortController()
 const browser = new KeptBrowser()
-afterAll(() => browser.close())
+const servers: Server[] = []
+afterAll(async () => {
+  await browser.close()
+  for (const server of servers) server.close().closeAllConnections()
+})
 
-const form = (script = ''): string =>
-  `<form method=post><label>Password <input name=p type=password></label><button>Log in</button></form><script>${script}</script>`
+const form = '<form method=post><label>Password <input name=p type=password></label><button>Log in</button></form>'
 
 interface Site {
   url: string
@@ -33,20 +36,21 @@ interface Site {
   passwords: () => number
 }
 
-/** Without a certificate, it serves plain HTTP. By default, it accepts any login. */
+/** Without a certificate, it serves plain HTTP. It accepts any login, unless `answer` replies first. */
 async function site(pem: string | undefined, answer?: RequestListener): Promise<Site> {
   const received: string[] = []
   const listener: RequestListener = async (request, response) => {
     const { authorization = '', cookie } = request.headers
     received.push(`${request.url} ${await text(request)} ${atob(authorization.slice(6))}`)
     response.setHeader('content-type', 'text/html')
-    if (answer) return answer(request, response)
+    if (answer && !cookie) return answer(request, response)
+    if (request.method === 'POST') response.setHeader('set-cookie', 'session=1')
     const isIn = request.method === 'POST' || authorization || cookie
-    response.end(isIn ? '<p>All is well</p><a href="/out">Log out</a>' : form())
+    response.end(isIn ? '<p>All is well</p><a href="/out">Log out</a>' : form)
   }
   const server = pem ? createServer({ key: pem, cert: pem }, listener) : createPlainServer(listener)
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => void server.close().closeAllConnections())
+  servers.push(server)
   const url = `${pem ? 'https' : 'http'}://127.0.0.1:${(server.address() as AddressInfo).port}/`
   return { url, server, passwords: () => received.filter(one => one.includes(password)).length }
 }
@@ -103,28 +107,31 @@ describe.skipIf(noBrowser)('a trusted page', { timeout: 120_000 }, () => {
   ] as const)('redirects its login to a server with %s', async ([, pem, pinned, passwords]) => {
     const elsewhere = await site(pem)
     const { url } = await site(own, ({ method }, response) =>
-      method === 'POST' ? response.writeHead(307, { location: elsewhere.url }).end() : response.end(form()),
+      method === 'POST' ? response.writeHead(307, { location: elsewhere.url }).end() : response.end(form),
     )
-    expect(await read('page', url, [...pinned])).toMatch(passwords ? /^yes$/ : /^unknown: /)
+    const said = await read('page', url, [...pinned])
+    console.log('DEBUG', said)
+    expect(said).toMatch(passwords ? /^yes$/ : /^unknown: /)
     expect(elsewhere.passwords()).toBe(passwords)
   })
 
-  test('gets no password if another server takes its address after the form has loaded', async () => {
-    const { url, server, passwords } = await site(own)
-    server.once('request', () => (server as SecureServer).setSecureContext({ key: other, cert: other }))
-    expect(await read('page', url, [own])).toMatch(/^unknown: /)
-    expect(passwords()).toBe(0)
-  })
-
-  test('reaches only verified servers with its scripts', async () => {
+  test('reaches only verified servers with its scripts, also if another one takes its own address', async () => {
     const [known, stranger, plain] = await Promise.all([site(own), site(other), site(undefined)])
-    await using stack = new AsyncDisposableStack()
-    const tab = stack.adopt(new Tab(browser, { url: known.url, pinned: [fingerprintOf(own)] }), one => one.close())
+    const tab = new Tab(browser, { url: known.url, pinned: [fingerprintOf(own)] })
+    onTestFinished(() => tab.close())
     const page = await tab.page()
     await tab.goTo(page, known.url, signal, 60_000)
-    const urls = [known, stranger, plain].map(({ url }) => url + password)
-    await page.evaluate(all => Promise.allSettled(all.map(url => fetch(url, { mode: 'no-cors' }))), urls)
-    expect([known, stranger, plain].map(({ passwords }) => passwords())).toEqual([1, 0, 0])
+    const sites = [known, stranger, plain]
+    const sendToAll = async (): Promise<number[]> => {
+      const urls = sites.map(({ url }) => url + password)
+      await page.evaluate(all => Promise.allSettled(all.map(url => fetch(url, { mode: 'no-cors' }))), urls)
+      return sites.map(({ passwords }) => passwords())
+    }
+    expect(await sendToAll()).toEqual([1, 0, 0])
+    const server = known.server as SecureServer
+    server.setSecureContext({ key: other, cert: other })
+    server.closeAllConnections()
+    expect(await sendToAll()).toEqual([1, 0, 0])
   })
 
   test.for([

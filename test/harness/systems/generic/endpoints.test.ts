@@ -111,7 +111,7 @@ describe('TLS', () => {
     `${named}, clientCertificate: { certificate: "file:${file('client.pem')}", privateKey: "file:${file(key)}" }`
 
   test.each([
-    ['`ca: file:', '', false],
+    ['`trustedCertificates`', '', false],
     ['`serverName: NAME`', trusted, false],
     ['`clientCertificate: {', named, true],
   ])('the error says to write %s', async (advice, keys, wantsCertificate) => {
