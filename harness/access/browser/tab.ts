@@ -6,6 +6,7 @@ import type { KeptBrowser } from './browser.ts'
 import { freshPageIn, verifyingContext, type HttpLogin } from './fresh-page.ts'
 import { readStorage, restoreStorage, type WebStorage } from './web-storage.ts'
 import type { BrowserProxy, Route } from './browser-proxy.ts'
+import { isDistrust } from '../http/trust.ts'
 
 /** How long a user waits for a page. The pages normally load in about 50 ms. */
 export const pageLimitMs = 4000
@@ -116,7 +117,10 @@ export class Tab {
       if (error instanceof NoPage) throw error
       // A page whose script or data was dropped stays empty, and a repeated load has less time.
       if (this.#drops > earlierDrops) throw hostChanged(error)
-      throw new NoPage(failureAt(this.#proxy, error) ?? wordOf(error as Error), { cause: error })
+      const why = failureAt(this.#proxy, error) ?? wordOf(error as Error)
+      // Such a server may have a new certificate, so one that nobody vouches for says nothing about its page.
+      if (this.#route.vouch && isDistrust(why)) throw new AccessError('broken', why, { cause: error })
+      throw new NoPage(why, { cause: error })
     }
   }
 

@@ -39,6 +39,7 @@ import { wordingFor, words } from './labels.ts'
 import { haPageFacts } from './facts/ha-page.ts'
 import { haStatusFacts } from './facts/ha-status.ts'
 import { productFacts } from './facts/product-instance.ts'
+import { fingerprintServedBy } from '../../access/http/served-certificate.ts'
 
 export const ssm = systemWith<Ssm, SsmTarget>({
   name: 'ssm',
@@ -100,7 +101,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
     const cluster = new SsmCluster(parts.cluster.target, parts.cluster.access, parts.cluster)
     const console = new SsmConsole(cluster.access)
     const gui = new SsmGui(cluster.target, browser, 1, cluster.access)
-    const ownGuis = new OwnGuis(cluster.target, browser)
+    const ownGuis = new OwnGuis(cluster, browser)
     const around = new SsmEnvironment(cluster.access, browser)
     const licensing = new Licensing({
       target: cluster.target,
@@ -141,25 +142,22 @@ export const ssm = systemWith<Ssm, SsmTarget>({
 
 /** The GUIs at the servers' own addresses, each opened on first use. */
 class OwnGuis {
-  readonly #target: SsmTarget
+  readonly #cluster: SsmCluster
   readonly #browser: KeptBrowser
   readonly #opened = new Map<string, SsmGui>()
 
-  constructor(target: SsmTarget, browser: KeptBrowser) {
-    this.#target = target
+  constructor(cluster: SsmCluster, browser: KeptBrowser) {
+    this.#cluster = cluster
     this.#browser = browser
   }
 
   of(node: ClusterNode): SsmGui {
+    const { target, access } = this.#cluster
+    const url = urlAt(node.address('public'), target)
+    const route = { ...guiRoute(target), vouch: () => fingerprintServedBy(node.name, url, access) }
     const gui =
       this.#opened.get(node.name) ??
-      new SsmGui(
-        { ...this.#target, gui: { ...this.#target.gui, url: urlAt(node.address('public'), this.#target) } },
-        this.#browser,
-        1,
-        undefined,
-        guiRoute(this.#target),
-      )
+      new SsmGui({ ...target, gui: { ...target.gui, url } }, this.#browser, 1, undefined, route)
     this.#opened.set(node.name, gui)
     return gui
   }

@@ -18,7 +18,10 @@ test.for([
   })
   const at = `127.0.0.1:${web.port}`
   const url = `https://${at}/`
-  const target = targetWith([consoleOf(node)], { endpoints: { web: { url } }, checks: { sync: { url, expect: 'in sync' } } })
+  const target = targetWith([consoleOf(node)], {
+    endpoints: { web: { url } },
+    checks: { sync: { url, expect: 'in sync' } },
+  })
   const [said, asked]: [string[], string[]] = [[], []]
   const confirm = async (question: string): Promise<boolean> => asked.push(question) > 0 && answer === true
   const { findings, trusted } = await inspectOfferingTrust(
@@ -37,12 +40,6 @@ test.for([
 })
 
 test('the file keeps its comments', () => {
-  const file = parseDocument('name: lab # ours
-trustedCertificates: [AA]
-')
-  expect(withTrusted(file, ['AA', 'BB'])).toBe('name: lab # ours
-trustedCertificates:
-  - AA
-  - BB
-')
+  const file = parseDocument('name: lab # ours\ntrustedCertificates: [AA]\n')
+  expect(withTrusted(file, ['AA', 'BB'])).toBe('name: lab # ours\ntrustedCertificates:\n  - AA\n  - BB\n')
 })

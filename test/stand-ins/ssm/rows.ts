@@ -1,6 +1,8 @@
 // What is in the database of a fresh cluster: one registered account with its products and licences.
+import { existsSync, readFileSync } from 'node:fs'
 import type { Change, Row } from './database.ts'
 import { selfSigned } from '../../../harness/access/http/self-signed.ts'
+import { onDisk } from './disk.ts'
 import { settings } from './settings.ts'
 
 const account = 'Northwind Lab'
@@ -60,7 +62,12 @@ export function firstRows(): Change[] {
   ]
 }
 
-/** The browsers' certificate, self-signed. Its name is the Host Common Name. */
+/**
+ * The browsers' certificate, self-signed. Its name is the Host Common Name. The lab makes those for the VIP and the
+ * servers' addresses in advance, so that its target file trusts them after a teardown too.
+ */
 export function certificate(name: string): Change {
-  return { table: 'cluster', key: 'certificate', row: { name, pem: selfSigned(name) } }
+  const file = onDisk(`/etc/ssm/certificates/${encodeURIComponent(name)}.pem`)
+  const pem = existsSync(file) ? readFileSync(file, 'utf8') : selfSigned(name)
+  return { table: 'cluster', key: 'certificate', row: { name, pem } }
 }

@@ -22,7 +22,8 @@ import { NotObserved } from '../../../time/eventually.ts'
 import { isReplaying } from '../../../tape.ts'
 import type { Access } from '../../../access.ts'
 import type { BrowserProxy, Route } from '../../../access/browser/browser-proxy.ts'
-import { fingerprintByRoot, peerTrust } from './peer-trust.ts'
+import { fingerprintServedBy } from '../../../access/http/served-certificate.ts'
+import { peerTrust } from './peer-trust.ts'
 
 /** A user would give up after this. A page that has to query an unresponsive peer takes a second. */
 export const pageWithinMs = 5000
@@ -78,7 +79,7 @@ export class PeerSession {
     this.#route = () => ({
       url: this.url,
       ...peerTrust(node, target),
-      vouch: () => fingerprintByRoot(node, target, options.access),
+      vouch: () => fingerprintServedBy(node, this.url, options.access),
     })
     this.#login = new GuiLogin({
       trial: signal => productTrial(target, { ...target.web, at: 'GUI', place: this.url }, signal),

@@ -110,7 +110,6 @@ describe.skipIf(noBrowser)('a trusted page', { timeout: 120_000 }, () => {
       method === 'POST' ? response.writeHead(307, { location: elsewhere.url }).end() : response.end(form),
     )
     const said = await read('page', url, [...pinned])
-    console.log('DEBUG', said)
     expect(said).toMatch(passwords ? /^yes$/ : /^unknown: /)
     expect(elsewhere.passwords()).toBe(passwords)
   })
@@ -136,7 +135,7 @@ describe.skipIf(noBrowser)('a trusted page', { timeout: 120_000 }, () => {
 
   test.for([
     [own, 'loaded'],
-    [other, 'certificate DEPTH_ZERO_SELF_SIGNED_CERT'],
+    [other, 'AccessError: certificate DEPTH_ZERO_SELF_SIGNED_CERT'],
   ])('may be one whose fingerprint comes over another connection: %#', async ([vouched = '', outcome]) => {
     const { url } = await site(own)
     const tab = new Tab(browser, { url, vouch: async () => fingerprintOf(vouched) })
