@@ -25,6 +25,8 @@ export interface BrowserProxy {
   settings: { server: string; bypass?: string }
   /** why the last connection failed, if it did, such as `refused`; the browser reports all reasons alike */
   lastFailure?: string | undefined
+  /** the server would have answered, but was not verified */
+  isLastRefused?: boolean
   close(): void
 }
 
@@ -34,6 +36,8 @@ const connectToName = Buffer.from([5, 1, 0, 3])
 const replies = { connected: replyWith(0), failed: replyWith(1) }
 /** The first byte that a TLS client sends. */
 const handshake = 0x16
+
+class Unverified extends Error {}
 
 let own: { secureContext: SecureContext; keyHash: string } | undefined
 
@@ -69,7 +73,7 @@ async function serve(near: Socket, route: Route, proxy: BrowserProxy): Promise<v
     isConnected = true
     near.write(replies.connected)
     const isTls = (await firstByteOf(near)) === handshake
-    if (!isTls && !isPlain(route)) throw new Error(`it leads from HTTPS to plain HTTP at ${server.host}`)
+    if (!isTls && !isPlain(route)) throw new Unverified(`it leads from HTTPS to plain HTTP at ${server.host}`)
     const upstream = isTls ? await verified(far, server, route) : far
     const { secureContext } = ownIdentity()
     const browser = isTls ? new TLSSocket(near, { isServer: true, secureContext }) : near
@@ -79,6 +83,7 @@ async function serve(near: Socket, route: Route, proxy: BrowserProxy): Promise<v
     browser.on('error', () => near.destroy())
     browser.pipe(upstream).pipe(browser)
   } catch (error) {
+    proxy.isLastRefused = error instanceof Unverified
     proxy.lastFailure = withTrustAdvice(wireWord(error), server)
     near.resume().end(isConnected ? '' : replies.failed)
   }
@@ -108,7 +113,7 @@ async function verified(socket: Duplex, server: { host: string; port: number }, 
   const distrust = trusting(server, route.pinned)(secured)
   if (distrust === undefined) return secured
   const vouched = await route.vouch?.()
-  if (vouched === undefined || vouched !== secured.getPeerCertificate()?.fingerprint256) throw new Error(distrust)
+  if (vouched === undefined || vouched !== secured.getPeerCertificate()?.fingerprint256) throw new Unverified(distrust)
   return secured
 }
 

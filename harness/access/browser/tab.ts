@@ -46,6 +46,8 @@ export class Tab {
   /** how many requests the browser has dropped because the test host's interfaces changed */
   #drops = 0
   #loads = 0
+  /** why a page, such as the answer to a form, was not requested during this attempt */
+  #unverified: string | undefined
 
   /** Opens nothing until the first page is requested. `login` is for HTTP authentication. */
   constructor(browser: KeptBrowser, route: Route, login: HttpLogin = {}) {
@@ -103,8 +105,11 @@ export class Tab {
   async attempt<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
     signal.throwIfAborted()
     const earlierDrops = this.#drops
+    this.#unverified = undefined
     try {
-      return await work()
+      const result = await work()
+      if (this.#unverified !== undefined) throw new NoPage(this.#unverified)
+      return result
     } catch (error) {
       const died = !(error instanceof NoPage) && this.#died(error as Error)
       // The open connections may lead to a dead server, so reconnect for the next page.
@@ -171,7 +176,10 @@ export class Tab {
       this.#hasKeptConnection ||= /keep-alive/i.test(response.headers().connection ?? '')
     })
     this.#context.on('requestfailed', request => {
-      if (dropped({ message: request.failure()?.errorText })) this.#drops += 1
+      const error = { message: request.failure()?.errorText }
+      if (dropped(error)) this.#drops += 1
+      if (proxy?.isLastRefused && request.isNavigationRequest() && request.frame() === this.#page?.mainFrame())
+        this.#unverified ??= failureAt(proxy, error)
     })
     await this.#context.addInitScript(preventRefresh)
     if (this.#storage) await this.#context.addInitScript(restoreStorage, this.#storage)

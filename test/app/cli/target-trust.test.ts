@@ -32,7 +32,9 @@ test.for([
 
   const question = `${at} shows an untrusted certificate for "haywire unit tests" (SHA-256 ${pinned[0]}). Is that the server's certificate?`
   expect(asked).toEqual(isAsked ? [question] : [])
-  expect(said.join('\n').includes(`trustedCertificates:\n  - ${pinned[0]} # ${at}`)).toBe(!isAsked)
+  const pasted = said.flatMap(text => text.split('\n')).filter(line => /^trusted|^ +-/.test(line))
+  const toPaste = ['trustedCertificates:', `  - ${pinned[0]} # ${at}, for "haywire unit tests"`]
+  expect(pasted, JSON.stringify(findings)).toEqual(isAsked ? [] : toPaste)
   expect(requests > 0).toBe(isReached)
   const overHttps = findings.filter(({ what }) => /\.(?:web|sync)$/.test(what))
   expect(overHttps.map(({ works }) => works)).toEqual([isReached, isReached])

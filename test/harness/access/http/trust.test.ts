@@ -101,17 +101,16 @@ describe.for(['url', 'page'] as const)('a %s', { timeout: 120_000 }, kind => {
 
 describe.skipIf(noBrowser)('a trusted page', { timeout: 120_000 }, () => {
   test.for([
-    ['an unknown certificate', other, [own], 0],
-    ['plain HTTP', undefined, [own], 0],
-    ['a pinned certificate', other, [own, other], 1],
-  ] as const)('redirects its login to a server with %s', async ([, pem, pinned, passwords]) => {
+    ['an unknown certificate', other, [own], 'unknown: did not load (certificate DEPTH_ZERO_SELF_SIGNED_CERT;'],
+    ['plain HTTP', undefined, [own], 'unknown: did not load (it leads from HTTPS to plain HTTP at 127.0.0.1)'],
+    ['a pinned certificate', other, [own, other], 'yes'],
+  ] as const)('redirects its login to a server with %s', async ([, pem, pinned, outcome]) => {
     const elsewhere = await site(pem)
     const { url } = await site(own, ({ method }, response) =>
       method === 'POST' ? response.writeHead(307, { location: elsewhere.url }).end() : response.end(form),
     )
-    const said = await read('page', url, [...pinned])
-    expect(said).toMatch(passwords ? /^yes$/ : /^unknown: /)
-    expect(elsewhere.passwords()).toBe(passwords)
+    expect(await read('page', url, [...pinned])).toContain(outcome)
+    expect(elsewhere.passwords()).toBe(outcome === 'yes' ? 1 : 0)
   })
 
   test('reaches only verified servers with its scripts, also if another one takes its own address', async () => {
