@@ -140,6 +140,6 @@ test.for([
 ])("no statement of %s matches ProxySQL's rule for replicas", ([, command]) => {
   const client = 'mariadb() { case $* in *--unbuffered) cat ;; *) echo "$@" ;; esac; }'
   const variables = { HAYWIRE_ADDRESSES: 'a b', HAYWIRE_ENDPOINTS: 'proxy:6033' }
-  const { stdout } = run(`${client}\necho 'record content' | { ${String(command)}\n}`, variables)
+  const { stdout } = run(`${client}\necho 'record content' | { ${command as string}\n}`, variables)
   expect(stdout.match(/; *\(?select /g)).toEqual(['; (select '])
 })
