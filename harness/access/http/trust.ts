@@ -35,7 +35,7 @@ export function trusting(server: Server, pinned: Trust['pinned'] = []): Verify {
   return socket => {
     strangers.delete(placeOf(server))
     if (socket.authorized) return undefined
-    const { fingerprint256: fingerprint = 'none', subject }: Partial<PeerCertificate> = socket.getPeerCertificate()
+    const { fingerprint256: fingerprint = 'none', subject } = socket.getPeerCertificate() as Partial<PeerCertificate>
     if (pinned.map(plainHex).includes(plainHex(fingerprint))) return undefined
     const at = placeOf(server)
     strangers.set(at, { at, subject: String(subject?.CN ?? subject?.O ?? 'nobody'), fingerprint })

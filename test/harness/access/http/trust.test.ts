@@ -39,15 +39,16 @@ interface Site {
 /** Without a certificate, it serves plain HTTP. It accepts any login, unless `answer` replies first. */
 async function site(pem: string | undefined, answer?: RequestListener): Promise<Site> {
   const received: string[] = []
-  const listener: RequestListener = async (request, response) => {
+  const reply = async (...[request, response]: Parameters<RequestListener>): Promise<unknown> => {
     const { authorization = '', cookie } = request.headers
     received.push(`${request.url} ${await text(request)} ${atob(authorization.slice(6))}`)
     response.setHeader('content-type', 'text/html')
     if (answer && !cookie) return answer(request, response)
     if (request.method === 'POST') response.setHeader('set-cookie', 'session=1')
     const isIn = request.method === 'POST' || authorization || cookie
-    response.end(isIn ? '<p>All is well</p><a href="/out">Log out</a>' : form)
+    return response.end(isIn ? '<p>All is well</p><a href="/out">Log out</a>' : form)
   }
+  const listener: RequestListener = (request, response) => void reply(request, response)
   const server = pem ? createServer({ key: pem, cert: pem }, listener) : createPlainServer(listener)
   await once(server.listen(0, '127.0.0.1'), 'listening')
   servers.push(server)
