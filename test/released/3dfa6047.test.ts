@@ -17,9 +17,9 @@ afterAll(() => rmSync(folder, { recursive: true }))
 unpack('3dfa6047/fixtures.tar.gz', folder)
 const { plans, runs, usages, listed } = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'))
 const outageCheck = 'outage-shorter-than-bound'
-/** These checks had no limit, so their passes count as not checked. */
-const unlimited: Record<string, string[]> = {
-  'runs/recording': [outageCheck],
+/** These count as not checked now: checks without a limit, and durability without data disks. */
+const notChecked: Record<string, string[]> = {
+  'runs/recording': [outageCheck, 'name="durability"'],
   'runs/data-loss': [outageCheck, 'writes-stall-shorter-than-bound'],
 }
 const byTarget = Object.groupBy(plans, ({ target }) => target)
@@ -86,7 +86,7 @@ test('every fault id finds its kind, which healing an old journal relies on', ()
 
 test.each(Object.keys(runs))('%s keeps its verdicts and JUnit names', run => {
   const now = resultsOf(projectRoot, join(folder, run))
-  const unchecked = unlimited[run] ?? []
+  const unchecked = notChecked[run] ?? []
   expect(now.verdicts.filter(line => unchecked.some(check => line.includes(check)))).toEqual([])
   expect(without(unchecked, now)).toEqual(without([...unchecked, 'outage limit'], runs[run]))
 })

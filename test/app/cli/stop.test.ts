@@ -42,7 +42,7 @@ test('a run heals and exits, and no new one starts until `resume`', async () => 
     `{ name: ${name}, addresses: { public: 127.0.0.${end} }, ssh: { host: 127.0.0.${end}, port: 1, user: admin, hostKey: ssh-ed25519 AAAA, password: env:NONE } }`
   writeFileSync(
     nowhere,
-    `name: nowhere\nsystem: ssm\nnodes: [${node('a', 2)}, ${node('b', 3)}]\nvip: 127.0.0.4\ngui: { url: "https://127.0.0.4:1", username: admin, password: env:NONE }\n`,
+    `name: nowhere\nsystem: ssm\nnodes: [${node('a', 2)}, ${node('b', 3)}]\nvip: 127.0.0.4\ngui: { url: "https://127.0.0.4:1", username: admin, password: env:NONE }\nlimits: { outage: 90s }\n`,
   )
   expect(haywire('run', '--target', nowhere, '--yes', 'nowhere')).toEqual({
     status: 3,
