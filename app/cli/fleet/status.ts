@@ -1,6 +1,6 @@
 // `haywire fleet status`: shows who is using each lab, and the progress of the jobs.
-import { renameSync, writeFileSync } from 'node:fs'
 import { Command } from 'commander'
+import { writeWhole } from '../../../harness/host/write-whole.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 import { fleetPage, fleetText } from '../../../reports/fleet.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -29,8 +29,7 @@ export function statusCommand(): Command {
 /** Writes atomically, so that a browser never reads half a page. */
 function write(file: string, page: string): void {
   try {
-    writeFileSync(`${file}.new`, page)
-    renameSync(`${file}.new`, file)
+    writeWhole(file, page)
   } catch (cause) {
     throw new ExitError(exitCodes.usage, `cannot write ${file}: ${messageOf(cause)}`, { cause })
   }

@@ -1,9 +1,9 @@
 // Turns the differences that `haywire target check` found into `labels` and `notChecked` entries of the target file.
-import { writeFileSync } from 'node:fs'
 import { isMap, isScalar } from 'yaml'
 import { uncheckedBy, type ReadingFound } from '../../scenario/readings.ts'
 import { currentKey } from '../../input/renamed.ts'
 import { parseSource, readLimited } from '../../input/source.ts'
+import { writeWhole } from '../../../harness/host/write-whole.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { mergedKeysOf, targetAliases } from '../../targets/target-file.ts'
 
@@ -45,7 +45,7 @@ export function writeAccepted(file: string, accepted: Accepted): void {
     }
     for (const [key, value] of Object.entries(entries)) document.setIn([part, key], value)
   }
-  writeFileSync(file, document.toString({ lineWidth: 0 }))
+  writeWhole(file, document.toString({ lineWidth: 0 }))
 }
 
 /** One line for each entry that `--accept` would write. */

@@ -1,9 +1,9 @@
 // `haywire target check`: tests a target file against its cluster, and lists the scenarios that can run.
-import { writeFileSync } from 'node:fs'
 import { Command, Option } from 'commander'
 import { KeptBrowser, logOutOnInterrupt } from '../../../harness/access/browser/browser.ts'
 import { count } from '../../../reports/say.ts'
 import { requireKnownLimits } from '../../catalogue/catalogue.ts'
+import { writeWhole } from '../../../harness/host/write-whole.ts'
 import { withFullPowerControl } from '../../catalogue/capabilities.ts'
 import { chooseFor } from '../../catalogue/choose.ts'
 import { withDefaultBlastRadius } from '../../catalogue/consent.ts'
@@ -114,7 +114,7 @@ async function testTarget(
   )
   const target = trusted ? { ...written, trustedCertificates: trusted } : written
   if (trusted) {
-    writeFileSync(file, withTrusted(parseSource(readLimited(file), file).document, trusted))
+    writeWhole(file, withTrusted(parseSource(readLimited(file), file).document, trusted))
     print(`\nadded to ${file}: trustedCertificates`)
   }
   const untested = untestedIn(target)
