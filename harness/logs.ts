@@ -105,7 +105,5 @@ export function matches({ program, pattern }: LogPattern, line: { program: strin
 }
 
 function expressionOf(pattern: string): RegExp {
-  const expression = compiled.get(pattern) ?? new UserPattern(pattern)
-  compiled.set(pattern, expression)
-  return expression
+  return compiled.getOrInsertComputed(pattern, () => new UserPattern(pattern))
 }

@@ -29,7 +29,7 @@ export interface ScheduledScenario {
   expectedMs: number
 }
 
-/** It assumes that only a lost or stopped primary fails over. */
+/** Predicts the scenarios of one target. It assumes that only a lost or stopped primary fails over. */
 export class Schedule {
   readonly #target: Target
   /** The first is the primary of every dry run. */

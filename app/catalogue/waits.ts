@@ -1,4 +1,4 @@
-// The rules for the length of a run's holds and watches. The runner and the plan share them.
+// The rules for the length of a run's holds. The runner and the plan share them.
 import { isLoss } from '../../harness/checks/analysis/losses.ts'
 import { timeoutsFor } from '../../harness/systems/generic/limits.ts'
 import { milliseconds } from '../../harness/time/duration.ts'

@@ -9,7 +9,7 @@ import type { StartedRun } from '../../reports/test-plan/earlier-runs.ts'
 import { heldEpoch } from '../fleet/held.ts'
 import { lackedBy } from '../catalogue/capabilities.ts'
 import type { Suite } from '../../reports/verdict/resumed.ts'
-import { identityOf } from '../../harness/host/process-identity.ts'
+import { ownIdentity } from '../../harness/host/process-identity.ts'
 import { redactJson } from '../../reports/redact.ts'
 import { dropOriginals, originalsOf, type RunIdentity } from '../targets/redaction.ts'
 import { masksOf } from '../targets/run-masks.ts'
@@ -54,9 +54,7 @@ export function beginRun(
 ): BegunRun {
   const { runDir, target, seed } = run
   const epoch = heldEpoch(target.name)
-  const harness = identityOf(process.pid)
-  if (!harness) throw new Error('cannot find this process in /proc; Haywire needs Linux')
-  const identity = { contextPath: sharedContextPath(run), harness }
+  const identity = { contextPath: sharedContextPath(run), harness: ownIdentity() }
   const originals = originalsOf(identity)
   const context: RunContext = {
     run: runDir.split('/').at(-1) ?? runDir,

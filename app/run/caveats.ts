@@ -5,13 +5,13 @@ import { caveatsOfChecks } from '../../harness/systems/checks.ts'
 import { sparedPrimaries } from '../../harness/systems/generic/topology/spared-primaries.ts'
 import { onSimulator } from '../../reports/cluster-kind.ts'
 import { throttledPods } from './throttled-pods.ts'
-import { uncleanStops } from './unclean-stops.ts'
+import { slowStops } from './slow-stops.ts'
 import { unobservedPods } from './unobserved-pods.ts'
 
 export function caveatsOf(view: ScenarioView): string[] {
   return [
     ...(view.run?.target?.simulator ? [onSimulator] : []),
-    ...uncleanStops(view),
+    ...slowStops(view),
     ...sparedPrimaries(view),
     ...unobservedPods(view),
     ...throttledPods(view),

@@ -37,13 +37,13 @@ export class Returns {
     journal.append({ type: 'away', by: 'harness', nodes: [...this.#away], withinMs })
   }
 
-  /** Call it if the verdict tells how the cluster has come through. */
+  /** Call it if the checks have judged the recovery, so that nothing needs to wait for the nodes. */
   judged(): void {
     if (this.#away.size > 0) noted(() => this.#session.journal.append({ type: 'away', by: 'harness', nodes: [] }))
     this.#away.clear()
   }
 
-  /** Otherwise this waits for the nodes, and resolves with what is left. */
+  /** Waits for the nodes, unless their recovery was judged. Resolves with a message if any has not returned. */
   async awaited(): Promise<string[]> {
     if (this.#away.size === 0) return []
     const { system, access, journal, history, ownership } = this.#session

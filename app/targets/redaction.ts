@@ -22,7 +22,7 @@ export function originalsOf({ contextPath, harness }: RunIdentity): string {
   return join(stateDir(), 'unhealed', hash('sha256', `${contextPath} ${harness.pid} ${harness.startTime}`).slice(0, 16))
 }
 
-/** The files to heal from. A run of release 1 may have them only in its own folder. */
+/** The files to heal from. A run of an earlier release may have them only in its own folder. */
 export function healingFilesOf(run: RunIdentity): Pick<RegisteredRun, 'contextPath' | 'journalPath'> {
   const originals = originalsOf(run)
   const folder = existsSync(originals) ? originals : dirname(run.contextPath)

@@ -7,7 +7,18 @@ import { redactBytes, redactJson, redactor } from '../../reports/redact.ts'
 import { namesIn } from './secret-names.ts'
 
 /** The fields of an event that no check compares. */
-const sentences = new Set(['title', 'expected', 'observed', 'seenLast', 'detail', 'why', 'short', 'details', 'told'])
+const sentences = new Set([
+  'title',
+  'expected',
+  'observed',
+  'seenLast',
+  'detail',
+  'why',
+  'short',
+  'details',
+  'told',
+  'messages',
+])
 
 /** A password such as `primary` may also be a role or a node, so it stays in the data that the run still judges. */
 export function masksOf(target: Target): Masks {
@@ -17,7 +28,7 @@ export function masksOf(target: Target): Masks {
   const inData = redactor(secrets.filter(secret => isDistinctive(secret) && !isName(secret)))
   const field = ([key, value]: [string, unknown]): [string, unknown] => [
     key,
-    JSON.parse(redactJson(JSON.stringify(value), sentences.has(key) || key === 'messages' ? text : inData)),
+    JSON.parse(redactJson(JSON.stringify(value), sentences.has(key) ? text : inData)),
   ]
   return {
     text,

@@ -1,4 +1,4 @@
-// Finds the passwords that are also names, which masking would take from those who need them.
+// Finds the passwords that are also names. Masking them would break printed paths and undo commands.
 import { homedir } from 'node:os'
 import { passwordsWrittenIn, textsIn } from '../../harness/access/secrets.ts'
 import type { Target } from '../../harness/target/target.ts'

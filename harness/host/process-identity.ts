@@ -20,6 +20,12 @@ export function identityOf(pid: number): ProcessIdentity | undefined {
   }
 }
 
+export function ownIdentity(): ProcessIdentity {
+  const own = identityOf(process.pid)
+  if (!own) throw new Error('cannot find this process in /proc; Haywire needs Linux')
+  return own
+}
+
 export function isAlive({ pid, startTime }: ProcessIdentity): boolean {
   return identityOf(pid)?.startTime === startTime
 }

@@ -10,7 +10,7 @@ import { Journal, leftOpen, noted, openLeases, type JournalLease } from './journ
 import { guardianGraceMs } from './lease.ts'
 import { faultLimitMs, lateFencingMs } from './limits.ts'
 import { startHelper } from '../host/helper-process.ts'
-import { identityOf, isAlive, type ProcessIdentity } from '../host/process-identity.ts'
+import { isAlive, ownIdentity, type ProcessIdentity } from '../host/process-identity.ts'
 import { readRunContext, sharedContextPath } from '../run-context.ts'
 import { registerRun, unregisterRun, type RegisteredRun } from '../host/run-registry.ts'
 import { extraTimeOf } from '../fault.ts'
@@ -36,8 +36,7 @@ export interface Guardian {
  */
 export async function startGuardian(contextPath: string, program: string): Promise<Guardian> {
   const { run, runDir, journalPath, target } = readRunContext(contextPath)
-  const harness = identityOf(process.pid)
-  if (!harness) throw new Error('cannot find this process in /proc; Haywire needs Linux')
+  const harness = ownIdentity()
   const entry: RegisteredRun = {
     run,
     target: target.name,

@@ -24,7 +24,7 @@ import type { BootWatch, WatchedFault } from './power-watch.ts'
 import { recordServices } from './running-services.ts'
 import { now } from '../time/clock.ts'
 import { limited, aborted } from '../time/deadline.ts'
-import { identityOf } from '../host/process-identity.ts'
+import { ownIdentity } from '../host/process-identity.ts'
 import { isUnanswered } from '../running-actions.ts'
 import { deviceOf, isPod } from '../target/target.ts'
 import { whyNotOnPod } from '../target/pod-faults.ts'
@@ -317,8 +317,7 @@ class OpenLease implements Lease {
       stopped: ending => (stop = (ending.killed ?? ending.extraMs) ? ending : undefined),
       armed: detail => journal.append({ type: 'lease', id, phase: 'armed', by: 'harness', detail }),
     }
-    const owner = identityOf(process.pid)
-    if (!owner) throw new Error('cannot find this process in /proc; Haywire needs Linux')
+    const owner = ownIdentity()
     this.#nodeUndoesAtMs = performance.now() + context.deadlineMs
     try {
       journal.append(

@@ -13,6 +13,7 @@ import { limited } from '../time/deadline.ts'
 import { hasExpectedBody } from './expected-text.ts'
 import { wrongValueIn } from './expected-values.ts'
 import { isReplaying } from '../tape.ts'
+import { bracketed } from '../text/ip-address.ts'
 
 type Answered = Exclude<Response, { error: string }>
 
@@ -173,7 +174,7 @@ function onlyForwards(request: Request, target: URL): boolean {
 
 /** The request's URL by the name in its Host header, and by its address. */
 function ownUrlsOf({ http, host, port, path }: Request): URL[] {
-  const address = `${host.includes(':') ? `[${host}]` : host}:${port}`
+  const address = `${bracketed(host)}:${port}`
   const scheme = http.secure ? 'https' : 'http'
   return [http.headers?.host ?? address, address].flatMap(name => URL.parse(`${scheme}://${name}${path}`) ?? [])
 }

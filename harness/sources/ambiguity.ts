@@ -133,7 +133,7 @@ function whyAmbiguous(search: Search): Doubt | undefined {
   return isWhole ? undefined : { said: `only as a part of ${say([hit], search)}`, meant: [hit] }
 }
 
-/** `healthy` is also in `healthy: 0`. A text that appears more often than such labels do stands somewhere else too. */
+/** `healthy` is also in `healthy: 0`. If the text appears more often than such labels, it is not only a label. */
 function whyOnlyLabel(text: string, search: Search): Doubt | undefined {
   const { words, judged, has } = search
   // In two columns of labels and values, the first row looks like headings.

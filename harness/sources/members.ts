@@ -23,7 +23,7 @@ export class Members {
     if (reference.faults === faults) for (const one of answers) reference.members.set(one.where, membersIn(source, one))
   }
 
-  /** Spoils each good answer with fewer values than the same read had before one of the `faults`. */
+  /** Rejects each good answer that has fewer values than the same read had before one of the `faults`. */
   required(source: NamedCheck, answers: Answer[], faults: number): Answer[] {
     const reference = this.#references.get(keyOf(source))
     if (!reference || reference.faults === faults || source.count !== undefined) return answers

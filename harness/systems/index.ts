@@ -92,7 +92,7 @@ const undoHealthyMs = 120_000
 async function untilHealthy({ access, signal }: FaultContext, usualMs = defaultTimeoutMs): ReturnType<Recovery> {
   const { twin, bounds: limits } = access.target
   const within = `${limits.convergenceMs ?? (twin ? twinHealthyMs : usualMs)}ms` as const
-  const browser = new KeptBrowser()
+  await using browser = new KeptBrowser()
   try {
     await using opened = await openHealth(systemOf(access.target), { access, browser })
     let polls = 0
@@ -105,8 +105,6 @@ async function untilHealthy({ access, signal }: FaultContext, usualMs = defaultT
   } catch (error) {
     if (!(error instanceof NotObserved)) throw error
     return undefined
-  } finally {
-    await browser.close()
   }
 }
 

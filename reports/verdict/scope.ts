@@ -143,14 +143,14 @@ export function checkedIn<V extends Pick<CheckVerdict, 'check' | 'verdict'>>(
   return verdicts.filter(({ check, verdict }) => verdict !== 'pass' || !leftOut.includes(check))
 }
 
-/** Only in runs of version 1. */
+/** Only a run of an earlier release can have an outage without a limit. */
 function unlimitedIn({ begin, hasFault }: ObservedScenario): { check: string; why: string }[] {
   const why = message('reason.no-outage-limit', 'no outage limit was set')
   const due = [...(begin?.promises ?? []), ...(hasFault ? [storedId('check', 'outage-within-limit')] : [])]
   return checksWithoutLimit(begin).flatMap(check => (due.includes(check) ? { check, why } : []))
 }
 
-/** Only in runs of version 1. */
+/** Only in runs of earlier releases. */
 const watchedOnce = 'recovery was watched in full once for each node and kind of return'
 
 /** The scope of one scenario. It has no view if it never started. */

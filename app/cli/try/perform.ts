@@ -46,7 +46,7 @@ export async function performTrials(
   const story = new TrialStory(options)
   addSourceSteps(story, target, { unique: randomBytes(3).toString('hex') })
   await using cleanup = new AsyncDisposableStack()
-  const browser = cleanup.adopt(new KeptBrowser(), kept => kept.close())
+  const browser = cleanup.use(new KeptBrowser())
   const access = cleanup.adopt(notingReads(accessTo(target, browser), story), open => open.close())
   cleanup.defer(() => closePagesIn(browser))
   const system = cleanup.adopt(await openForReading(systemOf(target), { access, browser, story }), open => open.close())

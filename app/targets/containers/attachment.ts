@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { ownProject, removeProject } from '../../../harness/engine/attached/compose.ts'
 import { dockerAt } from '../../../harness/engine/attached/docker.ts'
 import { detachNodes } from '../../../harness/engine/attached/nodes.ts'
-import { identityOf, isAlive, type ProcessIdentity } from '../../../harness/host/process-identity.ts'
+import { isAlive, ownIdentity, type ProcessIdentity } from '../../../harness/host/process-identity.ts'
 import { readIfThere } from '../../../harness/host/read-file.ts'
 import { registeredRuns, type RegisteredRun } from '../../../harness/host/run-registry.ts'
 import { stateDir } from '../../../harness/host/state.ts'
@@ -33,8 +33,7 @@ export const attachmentsFolder = (): string => join(stateDir(), 'attachments')
 
 /** Throws ExitError 3 if the target has one already. */
 export function beginAttachment(target: string, place: Place): Attachment {
-  const owner = identityOf(process.pid)
-  if (!owner) throw new Error('cannot find this process in /proc; Haywire needs Linux')
+  const owner = ownIdentity()
   const attachment = { id: randomBytes(4).toString('hex'), target, ...place, owner }
   const draft = writeDraft(attachment)
   try {

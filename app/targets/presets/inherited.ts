@@ -41,7 +41,7 @@ export function isLeftOut(id: string, target: Target): boolean {
   return kind !== undefined && valueAt(target, [kind === 'endpoint' ? 'doors' : 'checks', name]) === undefined
 }
 
-/** A user's file that sets `outage` over the limits of the preset that it extends speaks for the user. */
+/** If a user's own preset sets `outage` over the limits of the preset that it extends, that limit is the user's. */
 function presetLimitsIn({ value, layers }: Merged): LimitValues {
   const limits: LimitValues = Object(valueAt(value, ['bounds']))
   const ofOutage = depthOf(['bounds', 'outageMs'], layers)

@@ -1,6 +1,6 @@
 // A SOCKS 5 proxy (RFC 1928) on loopback that makes a browser's connections, and verifies each before it passes data.
 // Chromium cannot be given a CA or a fingerprint for one page, so its TLS ends here, at a key that only this thread has.
-import { createHash, createPublicKey } from 'node:crypto'
+import { createPublicKey, hash } from 'node:crypto'
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
@@ -106,7 +106,7 @@ async function firstByteOf(near: Socket): Promise<number | undefined> {
 }
 
 async function verified(socket: Duplex, server: { host: string; port: number }, route: Route): Promise<TLSSocket> {
-  // The verdict follows below, as it may take a while. Nothing is written until then.
+  // The certificate is verified below, because `vouch` is asynchronous. Nothing is written until then.
   const secured = connectVerified({ ...tlsOptionsFor(server, route), socket }, () => undefined)
   secured.on('error', () => undefined)
   await once(secured, 'secureConnect')
@@ -128,8 +128,7 @@ function ownIdentity(): NonNullable<typeof own> {
   if (own) return own
   const pem = selfSigned('haywire.invalid')
   const key = createPublicKey(pem).export({ type: 'spki', format: 'der' })
-  const keyHash = createHash('sha256').update(key).digest('base64')
-  return (own = { secureContext: createSecureContext({ key: pem, cert: pem }), keyHash })
+  return (own = { secureContext: createSecureContext({ key: pem, cert: pem }), keyHash: hash('sha256', key, 'base64') })
 }
 
 function isPlain({ url }: Route): boolean {

@@ -53,7 +53,7 @@ export function logOutOnInterrupt(): Disposable {
 }
 
 /** One browser shared by all pages of this process, because it takes a second to start. */
-export class KeptBrowser {
+export class KeptBrowser implements AsyncDisposable {
   #launching: Promise<Browser> | undefined
   #closing: Promise<void> | undefined
   #folder: string | undefined
@@ -100,6 +100,10 @@ export class KeptBrowser {
       this.#closing = undefined
       running.delete(this)
     }))
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 
   async #close(): Promise<void> {

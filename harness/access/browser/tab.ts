@@ -123,7 +123,7 @@ export class Tab {
       // A page whose script or data was dropped stays empty, and a repeated load has less time.
       if (this.#drops > earlierDrops) throw hostChanged(error)
       const why = failureAt(this.#proxy, error) ?? wordOf(error as Error)
-      // Such a server may have a new certificate, so one that nobody vouches for says nothing about its page.
+      // Such a server may have a new certificate, so an unverified one does not show that its page is down.
       if (this.#route.vouch && isDistrust(why)) throw new AccessError('broken', why, { cause: error })
       throw new NoPage(why, { cause: error })
     }

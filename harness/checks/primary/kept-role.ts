@@ -12,7 +12,7 @@ import { during } from '../analysis/sorted.ts'
 import { membersIn } from '../analysis/votes.ts'
 import type { TimeWindow } from '../analysis/windows.ts'
 
-/** Whatever the outage limit, a standby that has not taken over by then never does. */
+/** Whatever the outage limit, a standby is expected to take over within this time, if at all. */
 const slowestTakeoverMs = 300_000
 
 /** For a scenario in which no node took over: why that is right, or else which edit would settle it. */

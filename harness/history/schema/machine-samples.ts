@@ -164,7 +164,10 @@ const commandCost = z.strictObject({
     .strictObject({ everyMs: z.number(), usualMs: z.number() })
     .optional()
     .describe('Only for an endpoint or a write that is too costly for its usual interval.'),
-  ambiguity: z.string().optional().describe('Why its text match may hold on the wrong value.'),
+  ambiguity: z
+    .string()
+    .optional()
+    .describe('Only in earlier releases: why its text match may hold on the wrong value.'),
   fromHost: z.literal(true).optional().describe('The test host asks, so the CPU time is unknown.'),
 })
 export type Calibration = ObjectOf<typeof commandCost>

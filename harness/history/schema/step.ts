@@ -109,9 +109,9 @@ export const stepEvent = z
       )
       .optional()
       .describe("The facts that a scenario's command has changed on purpose, on one node or on all."),
-    caveat: z.string().optional().describe('Why this pass proves less than it seems to.'),
+    caveat: z.string().optional().describe('Only in earlier releases: why this pass proves less than it seems to.'),
     isCaveat: z.boolean().optional().describe('The title says what a pass does not show.'),
-    repeated: z.literal(true).optional().describe('A watch was short: the run had watched the same return in full.'),
+    repeated: z.literal(true).optional().describe('Only in earlier releases: this watch was shortened.'),
     seenLast: z.string().optional().describe('The last observation of a wait that timed out.'),
     unwatched: z
       .string()

@@ -35,9 +35,9 @@ export function readPage(written: Source, place: Place, reading: PageReading): P
   // Without a login, the entries of `checks` and `inSync` need not wait for each other.
   const isApart = account === undefined && /^(?:checks|inSync)\./.test(key)
   const id = `${new URL(url).origin} ${JSON.stringify(trust)} ${isApart ? key : account && filledIn(account, place)}`
-  const known = sessions.get(browser) ?? new Map<string, PageSession>()
-  const session = known.get(id) ?? new PageSession(source, browser, { url, folder: folderOf(target), pods, trust })
-  sessions.set(browser, known.set(id, session))
+  const session = sessions
+    .getOrInsert(browser, new Map())
+    .getOrInsertComputed(id, () => new PageSession(source, browser, { url, folder: folderOf(target), pods, trust }))
   const visit = { source, url, isAction, isValue, otherHosts: place.node ? hostsBesides(url, target) : [] }
   return taped(
     () => pageQuestion(visit, place),

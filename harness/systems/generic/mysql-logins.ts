@@ -2,7 +2,7 @@
 import { isOnEachNode, type NetworkEndpoint } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
 
-export type LoginTarget = Pick<GenericTarget, 'doors' | 'nodes'> & Partial<Pick<GenericTarget, 'onThisHost' | 'client'>>
+type LoginTarget = Pick<GenericTarget, 'doors' | 'nodes'> & Partial<Pick<GenericTarget, 'onThisHost' | 'client'>>
 
 export function hasLoginsAt(endpoint: NetworkEndpoint, { doors, nodes, onThisHost, client }: LoginTarget): boolean {
   const isShared = !isOnEachNode(endpoint)

@@ -19,8 +19,7 @@ export async function openHealth(
 export function healthOfNodes(system: Pick<System, 'open' | 'nodeHealth'>, access: Access): NodesHealth {
   return async (nodes, signal) => {
     if (system.nodeHealth) return system.nodeHealth.of(access, nodes, signal)
-    const browser = new KeptBrowser()
-    await using _browser = { [Symbol.asyncDispose]: () => browser.close() }
+    await using browser = new KeptBrowser()
     await using opened = await openHealth(system, { access, browser })
     return await opened.health(signal)
   }

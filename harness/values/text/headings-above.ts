@@ -1,6 +1,6 @@
 // Finds the lines that give some lines of an output their meaning: the headings of their columns and sections.
 //
-// A line that only looks like a heading may have a secret, so only sure ones count.
+// A line that only looks like a heading may have a secret, so only certain headings count.
 import { tablesByNumber, textLayout } from './layout.ts'
 import { tidy } from './lines.ts'
 

@@ -1,4 +1,4 @@
-// Which certificates of a peer get a password, also after a scenario has replaced the usual one.
+// Says which certificates of a peer are trusted, also after a scenario has replaced the usual one.
 import { X509Certificate } from 'node:crypto'
 import type { Trust } from '../../../access/http/trust.ts'
 import { readSecret } from '../../../access/secrets.ts'

@@ -56,8 +56,7 @@ export const inSyncChangeKind: FaultKind<Change> = {
     const { item: name, original } = change
     const item = new Map(syncedItemsOf(access.target)).get(name)
     if (!item || !original) return { proven: true, evidence: '`undo` exited 0; the item was not read, so check it' }
-    const browser = new KeptBrowser()
-    await using _browser = { [Symbol.asyncDispose]: () => browser.close() }
+    await using browser = new KeptBrowser()
     const sources = undoneInScenario.get(change) ?? new Sources(access, browser, undefined, () => mostTimeoutMs / 1000)
     undoneInScenario.delete(change)
     const reader = { name, item, sources }
@@ -97,8 +96,7 @@ async function undoIfChanged(change: Change, origin: string, context: Context, s
   const access = context.access as Access<GenericTarget>
   const { item: name, original } = change
   const item = new Map(syncedItemsOf(access.target)).get(name)
-  const browser = new KeptBrowser()
-  await using _browser = { [Symbol.asyncDispose]: () => browser.close() }
+  await using browser = new KeptBrowser()
   const reader = item && { name, item, sources: sources ?? new Sources(access, browser) }
   if (original && reader && (await isUnchanged(original, reader, origin, context))) return
   await undoOnPrimary(change, origin, context)

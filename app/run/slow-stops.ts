@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../harness/check.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 
 /** One note for each node, however often it was stopped. */
-export function uncleanStops({ events }: Pick<ScenarioView, 'events'>): string[] {
+export function slowStops({ events }: Pick<ScenarioView, 'events'>): string[] {
   const stops = events.flatMap(event =>
     event.type === 'fault' && event.stop && !event.stop.killed ? { ...event.stop, node: event.node } : [],
   )
