@@ -16,16 +16,20 @@ export function stoppingAtFailure(script: string, strictness: Strictness = {}): 
 /** If the node has `pipefail`, a pipeline also fails with any of its parts. Exit code 141 is SIGPIPE, as after `head`. */
 export function failingWithPipelines(script: string, strictness: Strictness = {}): string {
   if (!script.includes('|')) return stoppingAtFailure(script, strictness)
-  const unlessPipeClosed = 'code=$?; [ $code = 141 ] || exit $code'
   const inBash = shouldStop(script)
     ? `trap '${unlessPipeClosed}' ERR; ${lineByLine(script, countingNone, strictness)}`
     : script
-  const inSh = shouldStop(script)
-    ? stoppingAtFailure(script, strictness)
-    : `(set -o pipefail) 2>/dev/null && set -o pipefail; ${script}`
-  return heedingPipes(`command -v bash >/dev/null || exec sh -c ${quote(reportingPipes(inSh))}
+  return inBashOrSh(inBash, stoppingAtFailure(script, strictness))
+}
+
+/** Runs the form of a script that suits the node. Only one that stops at a failed line has two forms. */
+export function inBashOrSh(inBash: string, inSh: string): string {
+  const pipefail = inSh === inBash ? '(set -o pipefail) 2>/dev/null && set -o pipefail; ' : ''
+  return heedingPipes(`command -v bash >/dev/null || exec sh -c ${quote(reportingPipes(pipefail + inSh))}
 bash --posix -E -o pipefail -c ${quote(reportingPipes(inBash))} || { ${unlessPipeClosed}; }`)
 }
+
+const unlessPipeClosed = 'code=$?; [ $code = 141 ] || exit $code'
 
 /** For a command whose exit code is its answer. `status | tail` asks nothing, so its answer is that of `status`. */
 export function ableToFail(command: string): string {

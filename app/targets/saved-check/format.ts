@@ -1,12 +1,12 @@
 // Reads and writes the file of a saved check. It may come from a stranger, so it is only ever data.
 import { z } from 'zod'
 import type { Phrase } from '../../../harness/access/browser/phrases.ts'
-import { bounded } from '../../../harness/bounded-command.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import { decoded } from '../../../harness/text/saved-text.ts'
 import { oneLine, withControlsEscaped } from '../../../reports/redact.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { readLimited } from '../../input/source.ts'
+import { withCurrentCommands } from './earlier-commands.ts'
 
 export const format = 1
 /** GitHub takes attachments of up to 25 MB. */
@@ -27,7 +27,7 @@ const exchange = z.object({
   /** the test or reading that asked */
   during: z.string().optional(),
   at: z.string(),
-  ask: z.string().transform(withCurrentTimeout),
+  ask: z.string(),
   only: z.string().optional(),
   answer: z.unknown().optional(),
   /** the place in `pages` of what the browser showed afterwards */
@@ -51,7 +51,7 @@ const savedCheck = z.object({
   /** the keys of the target that Haywire completed on the cluster; absent if it did not get that far */
   found: z.looseObject({ system: z.never().optional(), nodes: nodes.optional() }).optional(),
   mark: z.uuid(),
-  exchanges: z.array(exchange),
+  exchanges: z.array(exchange).transform(withCurrentCommands),
   pages: z.array(z.array(phrase)),
 })
 
@@ -81,12 +81,6 @@ export function notSavedCheck(path: string, why: string): ExitError {
     exitCodes.usage,
     `${path} is not a file of \`target check --save\`, or is damaged (${oneLine(why).slice(0, 200)})`,
   )
-}
-
-/** Release 1.1.0 had other lines after the one with the user's command, which gave the same answers. */
-function withCurrentTimeout(ask: string): string {
-  const earlier = /(?<!"\$@")\ncommand -v timeout .*\n\S.* timeout (\d+) (?:.*\n){5}exit \$code\) <\/dev\/null/g
-  return ask.replaceAll(earlier, (_, seconds: string) => bounded('', Number(seconds)).replace(/.*/, ''))
 }
 
 function parsed(text: string, path: string): unknown {
