@@ -26,6 +26,8 @@ interface Schema {
 }
 
 type Row = [key: string, meaning: string]
+/** The map that first had a set of keys, and the section that lists them. */
+type SpelledOut = Map<string, { path: string; title: string }>
 
 const { definitions } = JSON.parse(readFileSync('harness/target.schema.json', 'utf8')) as {
   definitions: Record<string, Schema>
@@ -37,10 +39,22 @@ export function keyTables(): string {
   const generic = keysOf('generic')
   const ofEachSystem = systems.map(keysOf)
   const common = generic.filter(row => ofEachSystem.every(rows => includes(rows, row)))
+  const seen: SpelledOut = new Map()
+  const section = (title: string, rows: Row[], listed: Row[]): string =>
+    sectionOf(
+      title,
+      withoutRepeats(
+        rows.filter(row => !includes(listed, row)),
+        title,
+        seen,
+      ),
+    )
+  // First, so that the keys of an endpoint refer to those of a source.
+  const source = section('a source', keysOf('source'), [])
   return [
     section('every system', common, []),
     section('a generic cluster', generic, common),
-    section('a source', keysOf('source'), []),
+    source,
     ...Object.entries(genericForms).flatMap(([name, title]) => [
       section(title, keysOf(name), generic),
       ...refusedBy(keysOf(name), generic),
@@ -113,10 +127,25 @@ function keysOf(definition: string): Row[] {
   })
 }
 
-/** The rows that are not `listed` yet. A top-level key with many rows gets a heading of its own. */
-function section(title: string, rows: Row[], listed: Row[]): string {
-  const own = rows.filter(row => !includes(listed, row))
-  const groups = [...Map.groupBy(own, ([key]) => /\w+/.exec(key)?.[0] ?? key)].toSorted(([a], [b]) =>
+/** A map with the same keys as an earlier one gets a single row, which refers to that. */
+function withoutRepeats(rows: Row[], title: string, seen: SpelledOut): Row[] {
+  const paths = rows.flatMap(([key]) => /^`([^`]+)\.\w+`$/.exec(key)?.[1] ?? [])
+  return [...new Set(paths)].reduce((left, path) => {
+    const below = left.filter(([key]) => key.startsWith(`\`${path}.`))
+    if (below.length < 2 || below[0]?.[0] === code(`${path}.*`)) return left
+    const keys = JSON.stringify(below.map(([key, meaning]) => [key.replace(path, ''), meaning]))
+    const first = seen.getOrInsert(keys, { path, title })
+    if (first.path === path && first.title === title) return left
+    const meaning = `The keys of ${code(first.path)}${first.title === title ? '' : ` for ${first.title}`}.`
+    return left.flatMap((row): Row[] =>
+      row === below[0] ? [[code(`${path}.*`), meaning]] : below.includes(row) ? [] : [row],
+    )
+  }, rows)
+}
+
+/** A top-level key with many rows gets a heading of its own. */
+function sectionOf(title: string, rows: Row[]): string {
+  const groups = [...Map.groupBy(rows, ([key]) => /\w+/.exec(key)?.[0] ?? key)].toSorted(([a], [b]) =>
     a.localeCompare(b, 'en'),
   )
   const { large = [], small = [] } = Object.groupBy(groups, ([, group]) => (group.length > 11 ? 'large' : 'small'))

@@ -56,10 +56,16 @@ test.for([
 ])('%s would be noticed', key => expect(isKnown(key, genericTargetSchema)).toBe(false))
 
 /** The keys in a section's tables, with those that a `*` stands for. A power driver follows in brackets. */
-function keysIn(heading: string): string[] {
+function keysIn(heading: string, prefix = ''): string[] {
   const text = sections.find(section => section.startsWith(`${heading}\n`)) ?? ''
   return [...text.matchAll(/^\| `(.+?)`( \(.+?\))? \| (.*)/gm)].flatMap(([, key, driver = '', meaning]) => {
+    if (!key.startsWith(prefix)) return []
     if (!key.endsWith('*')) return key + driver
+    const [, path, title] = /^The keys of `(?!nodes\[]\.ssh)(.+?)`(?: for (.+))?\./.exec(meaning) ?? []
+    if (path)
+      return keysIn(title ? `Keys for ${title}` : heading, `${path}.`).map(one =>
+        key.replace('*', one.slice(path.length + 1)),
+      )
     const ofLogin = sections.join('').match(/(?<=^\| `nodes\[]\.ssh\.)\w+/gm)
     return (meaning.includes('nodes[].ssh') ? ofLogin : keysIn('Keys for a source'))
       .filter(one => !meaning.includes(`\`${/\w+/.exec(one)}\``))
