@@ -74,22 +74,23 @@ function hasSeveralHosts(url: string): boolean {
   return [authority.split('@').at(-1), new URLSearchParams(query).get('host')].some(hosts => hosts?.includes(','))
 }
 
-/**
- * `pg` treats `prefer`, `require` and `verify-ca` as `verify-full` unless it is told otherwise. libpq's meanings:
- * https://www.postgresql.org/docs/current/libpq-ssl.html. `verify-ca` without an authority stays `verify-full`.
- */
-function withSslModeOfLibpq(url: string): string {
-  const { searchParams } = new URL(url)
-  const modes = ['prefer', 'require', ...(searchParams.has('sslrootcert') ? ['verify-ca'] : [])]
-  const differs = modes.includes(searchParams.get('sslmode') ?? '') && !searchParams.has('uselibpqcompat')
-  return differs ? `${url}&uselibpqcompat=true` : url
+/** Whoever answers gets the password, and supplies commands that run as root. So every mode with TLS verifies. */
+function verifying(url: string): string {
+  const parsed = new URL(url)
+  const { searchParams: options } = parsed
+  const mode = options.get('sslmode') ?? ''
+  if (!['prefer', 'require', 'verify-ca'].includes(mode)) return url
+  // With a CA, libpq's `require` and `verify-ca` verify the issuer but not the name.
+  if (mode !== 'prefer' && options.has('sslrootcert')) options.set('uselibpqcompat', 'true')
+  else options.set('sslmode', 'verify-full')
+  return parsed.href
 }
 
 /** Imports `pg` lazily, because every process of a run loads this file, with or without a fleet. */
 async function openPool(url: string, connections: number): Promise<Pool> {
   const { default: pg } = await import('pg')
   const pool = new pg.Pool({
-    connectionString: withSslModeOfLibpq(url),
+    connectionString: verifying(url),
     max: connections,
     application_name: 'haywire',
     connectionTimeoutMillis: answersWithinMs,

@@ -20,10 +20,7 @@ test('a comma in a password is no list of hosts', () => {
   expect(() => openDatabase('postgresql://ada:a,b@db-1/labs')).not.toThrow()
 })
 
-test.each([
-  ['require', 'Connection terminated unexpectedly'],
-  ['verify-full', 'self-signed certificate'],
-])('with sslmode=%s, a server with a self-signed certificate gets as far as: %s', async (mode, reached) => {
+test.each(['prefer', 'require', 'verify-full'])('with sslmode=%s, an unknown server gets no login', async mode => {
   // It agrees to TLS as PostgreSQL does, and hangs up once the client has begun to log in.
   const server = createServer(socket =>
     socket.once('data', () => {
@@ -36,7 +33,7 @@ test.each([
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
   await using database = openDatabase(`postgresql://ada@127.0.0.1:${port}/labs?sslmode=${mode}`)
-  await expect(database.executeSql('select 1')).rejects.toThrow(reached)
+  await expect(database.executeSql('select 1')).rejects.toThrow('self-signed certificate')
 })
 
 describe.skipIf(noPostgres)("the fleet's database (needs PostgreSQL on this machine)", () => {
