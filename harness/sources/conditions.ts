@@ -1,4 +1,5 @@
 // Applies the conditions of a source to its output: `expect`, `absent`, `extract`, `number` and `primary`.
+import { rejectionIn } from '../access/console/errors.ts'
 import { hasVersion } from '../access/http/meta-versions.ts'
 import { listed } from '../checks/analysis/format.ts'
 import { message, nested } from '../message.ts'
@@ -36,8 +37,9 @@ export function problemIn(check: NamedCheck, output: Output, judging: Judging): 
   const { place, shown, nodes } = judging
   const near = (words: string): string =>
     shown === '' ? 'nothing' : quoted(nearestLine(selected(shown, check, judging) || shown, words))
+  const rejection = output.isRejected ? rejectionIn(shown, place.node?.console?.errors) : undefined
   if (failure !== undefined)
-    return shown === '' ? failure : `${failure}: ${complaint ? near(complaint) : quoted(shown)}`
+    return shown === '' ? failure : `${failure}: ${complaint ? near(complaint) : quoted(rejection ?? shown)}`
   const isEmpty = spellingsOf(check, output, judging).join('').trim() === ''
   if (only !== undefined && isEmpty) return `showed no line that matches ${quoted(filledIn(only, place))}`
   if (extract !== undefined && valuesIn(check, output, judging).length === 0)

@@ -38,7 +38,7 @@ export function answersTo(line: string, answers: readonly Answer[]): Answer[] {
 
 /**
  * The keys of an answer. If a question takes one key, any further key would answer the next question. So `rest` is
- * typed only if the console does not react to `first`.
+ * typed only if the console echoes `first`, and does nothing else.
  */
 export function keysOf({ text }: Answer, question: string, singleKey?: boolean): { first: string; rest?: string } {
   const isShort =

@@ -52,7 +52,8 @@ export class Exchange {
     const quoted = withoutSecrets(masked)
       .split('\n')
       .map(line => JSON.stringify(line))
-    return shown.length === 0 ? 'nothing' : quoted.join(', ').slice(-1000)
+    const advice = this.#answered?.rest === undefined ? '' : ' (if its answer needs Enter, set `singleKey: false`)'
+    return shown.length === 0 ? 'nothing' : quoted.join(', ').slice(-1000) + advice
   }
 
   /** The lines up to the ending, or up to the end of the session. */
@@ -72,8 +73,12 @@ export class Exchange {
     const { answers, command, pager: own, isAction = false } = this.#rules
     const answered = this.#answered
     if (answered && fresh.lines.length === 0 && this.#isEchoOfAnswer(fresh.last)) {
-      const { rest } = answered
-      return rest === undefined ? undefined : { afterMs: standing.key, act: () => this.#finishAnswer(rest) }
+      const { rest, answer, question } = answered
+      // A console that waits for Enter echoes the key. A silent one may be busy, and keep Enter for its next question.
+      const awaitsEnter = answer.isSecret || fresh.last.replace(question.trim(), '').trim() !== ''
+      return rest === undefined || !awaitsEnter
+        ? undefined
+        : { afterMs: standing.key, act: () => this.#finishAnswer(rest) }
     }
     const whole = this.#whole(fresh)
     const ending = endingIn(whole)

@@ -22,7 +22,8 @@ describe('questions', () => {
     ['after one key', [sure, key, 'y', 1000, '\nStop traffic? [y/N]', key], 'y', 'y'],
     ['after one key of a word', [sure, key, '\nStop traffic? [y/N]', key], 'yes', 'y'],
     ['long after [confirm]', ['Are you sure? [confirm]', key, 9000, '\nStop traffic [confirm]', key], 'y', 'y'],
-    ['long after a declared key', [sure, key, 9000, '\nStop traffic?', key], 'y', 'y', { singleKey: true }],
+    ['long after a key without an echo', [sure, key, 9000, '\nErase the peer? [confirm]', key], 'y', 'y'],
+    ['long after a declared key', [sure, key, 'y', 9000, '\nStop traffic?', key], 'y', 'y', { singleKey: true }],
     ['like a pager', [sure, line, 'It reboots.\nPress any key to continue (Q to quit)', key], 'y', 'y\r'],
     ['like a prompt', [sure, line, 'fw erase y/n>', line], 'y', 'y\r'],
   ])('a second question %s gets no key', async ([, steps, answer, typed, console]) => {
@@ -30,6 +31,10 @@ describe('questions', () => {
     const source = { command: 'go\nnext', answers: { 'Are you sure?': answer } }
     await expect(device.read(source, true)).rejects.toMatchObject({ kind: 'question' })
     expect(device.typed).toBe(`go\r${typed}`)
+  })
+
+  test('a console that neither echoes nor reacts is told how to get Enter', async () => {
+    await expect(showing([sure, key, key]).read({ ...go, answers: { sure: 'y' } })).rejects.toThrow('singleKey: false')
   })
 
   test('an answer counts once in a whole script', async () => {
@@ -63,6 +68,11 @@ test.for(['System is busy, try again later', '% No port 99', 'Error: no such por
 test.for(['go', 'go\nshutdown'])('an error with a timestamp is not taken for silence: %j', async command => {
   const device = showing(['2026-03-03 10:15:02 ERROR no such port\n'])
   expect([(await device.read({ command }, true)).answer, device.typed]).toEqual([null, 'go\r'])
+})
+
+test('of a rejected command, only the line that rejects it is quoted', async () => {
+  const { problem } = await showing(['% Invalid input\nKennwort: tulip\n']).read({ ...go, expect: ['idle'] })
+  expect(problem).toBe('rejected the command: "% Invalid input"')
 })
 
 describe('a script', () => {
