@@ -77,11 +77,10 @@ function linesOf(scenario: ScenarioPreview, cases: PlannedCase[], printed: Print
       if (more > 0) return `  expect  ${step.title}, and ${more} more (all as above)`
       if (step.does === 'stage' && cases.some(one => one.steps.length > 0)) return []
       const continuing = cases.slice(1).filter(one => step.planStep?.number === 1 && one.id === step.planStep.case)
-      const planned = cases.find(one => one.id === step.planStep?.case)?.steps[(step.planStep?.number ?? 0) - 1]
       const details = detailsOf(step, command => printed.script(command))
       const before = details.length > 0 && (step.does === 'fault' || step.does === 'heal') && printed.before(step)
       if (before) return `${lineOf(step)} (${before})`
-      return [...continuing.flatMap(headingOf), lineOf(step), ...labelled('  warning:', planned?.warning), ...details]
+      return [...continuing.flatMap(headingOf), lineOf(step), ...details]
     }),
     ...scopeOf(scenario, printed),
     ...(scenario.expectedFailures ?? []).map(one => `expected failure: ${sayPlace(one)}, ${one.check}: ${one.reason}`),

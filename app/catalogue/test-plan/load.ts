@@ -16,7 +16,7 @@ import { readTestPlan } from './read.ts'
 import type { Case, Step, TestPlan } from './schema.ts'
 import { withMakers } from './shared-data.ts'
 import { titleOf } from './titles.ts'
-import { firstServiceWarning } from './services.ts'
+import { whyServiceIsUnclear } from './services.ts'
 import { whyStartIsUnclear } from './since.ts'
 
 /** The scenarios of the cases `asked`, or else of all. The whole file must be valid. Throws ExitError 2. */
@@ -27,7 +27,7 @@ export async function loadTestPlan(path: string, target: Target, asked: string[]
   for (const [name, fault] of Object.entries(plan.faults ?? {}))
     for (const [keys, what] of unknownMachinesIn(fault, target))
       mistakes.push({ path: ['faults', name, ...keys], what })
-  mistakes.push(...unclearStarts(plan))
+  mistakes.push(...unclearStarts(plan), ...unclearServices(plan, target))
   const compiled = new Map<Case, CatalogueEntry>()
   for (const chain of chainsOf(plan)) {
     try {
@@ -43,7 +43,7 @@ export async function loadTestPlan(path: string, target: Target, asked: string[]
     type: 'test-plan',
     title: plan.plan,
     ...(plan.requirements && { requirements: plan.requirements }),
-    cases: plan.cases.map(testCase => listed(testCase, plan, compiled.get(testCase), target)),
+    cases: plan.cases.map(testCase => listed(testCase, plan, compiled.get(testCase))),
   }
   const chosen =
     asked.length > 0
@@ -82,7 +82,16 @@ function unclearStarts(plan: TestPlan): Mistake[] {
   })
 }
 
-function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undefined, target: Target): PlannedCase {
+function unclearServices({ cases }: TestPlan, target: Target): Mistake[] {
+  return cases.flatMap(({ steps = [], notApplicable }, number) =>
+    (notApplicable ? [] : steps).flatMap((step, index) => {
+      const what = whyServiceIsUnclear(step, target)
+      return what === undefined ? [] : { path: ['cases', `${number}`, 'steps', `${index}`], what }
+    }),
+  )
+}
+
+function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undefined): PlannedCase {
   const { limits, faults } = plan
   const { id, title = scenario?.title ?? id, expected, covers = [], notApplicable, steps = [] } = testCase
   const ownCode = testCase.scenario && scenario && isAbsolute(scenario.file) ? readFileSync(scenario.file, 'utf8') : ''
@@ -106,7 +115,6 @@ function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undef
       number: index + 1,
       title: titleOf(step),
       expected: step.expected,
-      warning: firstServiceWarning(step, target),
       digest: digests[index],
     })),
   }

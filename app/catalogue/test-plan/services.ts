@@ -9,7 +9,7 @@ import { oneOf } from './mistake.ts'
 import type { Step } from './schema.ts'
 
 const serviceRole = /^(?:(?:role|the|a) +)?(primary|standbys?) +of +(.+)$/i
-const plainRole = /^(?:role )?(?:primary|standbys?|(?:primary|standby)-site)$/i
+const plainRole = /^(?:role )?(primary|standbys?)$/i
 
 export function servicesIn(target: Target): ServiceMembers[] {
   return target.system === 'described' ? servicesOf(target as GenericTarget) : []
@@ -28,13 +28,13 @@ export function serviceRoleIn(word: string, target: Target): { role: string; ser
   return lacksShards(target as GenericTarget) ? { role } : { role, service }
 }
 
-/** Says which of several services a step means if it names none. */
-export function firstServiceWarning({ on, do: action, fault }: Step, target: Target): string | undefined {
+/** The edit for a step that could mean any of several services. */
+export function whyServiceIsUnclear({ on, do: action, fault }: Step, target: Target): string | undefined {
   const [first, second] = namesOf(target)
   const usual = longForm(action ?? {}).command !== undefined || fault === switchoverName ? ['primary'] : []
-  const word = (on ?? usual).find(one => plainRole.test(one))
-  if (!first || !second || word === undefined) return undefined
-  return `"${word}" means that of ${first}, the first service. For another, write "primary of ${second}".`
+  const [role] = (on ?? usual).flatMap(word => plainRole.exec(word)?.[1] ?? [])
+  if (!first || !second || role === undefined) return undefined
+  return `the target has several services, so name one, as in \`on: ${role} of ${first}\``
 }
 
 /** Each node may turn out to be a shard. */

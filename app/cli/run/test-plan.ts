@@ -60,10 +60,6 @@ export async function casesAskedFor(
   const planned = testPlanOf(scenarios)
   if (planned && asked.length > 0 && planned.cases.some(id => withMakers(planned.plan, [id]).length > 1))
     process.stderr.write(`the cases ${planned.cases.join(', ')} run together, because one checks another's test data\n`)
-  // A dry run shows each warning at its step.
-  for (const { id, chosen, steps } of plan ? [] : (planned?.event.cases ?? []))
-    for (const { number, warning } of steps)
-      if (chosen && warning) process.stderr.write(`warning: case ${id}, step ${number}: ${warning}\n`)
   return { usual, scenarios }
 }
 

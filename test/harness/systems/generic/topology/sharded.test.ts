@@ -166,7 +166,7 @@ describe('a test plan', () => {
     ['fault: power-off, on: primary of c', 'hit c1, c2'],
     ['fault: power-off, on: The Primary of C', 'hit c1, c2'],
     ['fault: power-off, on: the standby of b', 'hit b2, stays b1, b1'],
-    ['fault: power-off, on: standby', 'hit a2, stays a1, a1'],
+    ['fault: power-off, on: standby of a', 'hit a2, stays a1, a1'],
     ['fault: power-off, on: b1', 'hit b1, b2'],
     ['fault: power-off, on: [primary of b, primary of c]', 'hit b1, hit c1, b2'],
     ['fault: power-off, on: [primary of b, standby of b]', 'hit b1, hit b2'],
@@ -177,6 +177,8 @@ describe('a test plan', () => {
   })
 
   test.each([
+    ['fault: power-off, on: standby', three, 'several services, so name one, as in `on: standby of a`'],
+    ['do: { command: ./flush, expect: done }', three, 'as in `on: primary of a`'],
     ['fault: power-off, on: primary of d', three, 'unknown service "d"'],
     [
       'do: ./x, on: primary of b, undo: { command: ./y, on: primary }; check: { command: ./z }',
@@ -192,12 +194,5 @@ describe('a test plan', () => {
     const target = shardsWith(3, { services: undefined, onNodes: { isPrimary: './primary', shard: './shard' } })
     const [scenario] = await loadTestPlan(caseWith('fault: power-off, on: primary of shard-3'), target)
     expect(scenario?.disruption).toMatchObject({ failure: 'node-loss', affects: 'primary' })
-  })
-
-  test('says which service a plain role means', async () => {
-    const [scenario] = await loadTestPlan(caseWith('fault: power-off, on: primary'), three)
-    expect(scenario?.testPlan?.event.cases[0]?.steps[0]?.warning).toBe(
-      '"primary" means that of a, the first service. For another, write "primary of b".',
-    )
   })
 })
