@@ -8,7 +8,7 @@ import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { Injections, type Action, type Findings, type Setting } from './injections.ts'
 import { atKey, oneOf, PlanMistake, spelt, unknownName } from './mistake.ts'
 import { confirmPreconditions } from './preconditions.ts'
-import { sourcesOf, type Case, type Step, type TestPlan } from './schema.ts'
+import { type Case, type Step, type TestPlan } from './schema.ts'
 import { servicesIn } from './services.ts'
 import { titleOf } from './titles.ts'
 import { TimedSteps } from './timed-steps.ts'
@@ -62,7 +62,9 @@ export class Steps {
     injections: Injections,
     { timed, all = [] }: { timed?: TimedSteps; all?: Step[] } = {},
   ) {
-    this.#tokens = all.flatMap(sourcesOf).flatMap(({ source }) => tokensIn(source))
+    this.#tokens = all
+      .flatMap(step => [step.check, step.do, step.undo, step.prove, step.from])
+      .flatMap(source => tokensIn(longForm(source ?? {})))
     this.#timed = timed
     this.#t = t
     this.#injections = injections

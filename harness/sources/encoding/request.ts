@@ -1,5 +1,6 @@
 // Fills in the URL, the body and the headers of a request.
 import { headerValue } from '../../target/keys/http.ts'
+import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { rememberedIn, type Slot } from '../../text/variables.ts'
 import type { Source } from '../keys.ts'
 import { filledIn, urlAt, type Place } from '../placeholders.ts'
@@ -31,11 +32,17 @@ export function requestAt(
   }
 }
 
-/** The placeholders of the remembered values that may log this request in. A product can name that header freely. */
-export function tokensIn({ headers = {} }: Source): string[] {
-  return Object.entries(headers).flatMap(([name, text]) =>
+/** The remembered values that may log this source in: in a header, which may have any name, or after a secret's label. */
+export function tokensIn(source: Source): string[] {
+  const inHeaders = Object.entries(source.headers ?? {}).flatMap(([name, text]) =>
     typeof text === 'string' && !describesRequest.test(name) ? rememberedIn(text) : [],
   )
+  const labelled = [source.url, source.page, source.body, source.command, source.clientCommand].flatMap(text =>
+    typeof text === 'string'
+      ? rememberedIn(text).filter(name => !rememberedIn(withoutSecrets(text)).includes(name))
+      : [],
+  )
+  return [...inHeaders, ...labelled]
 }
 
 /** The standard headers that never carry a login (RFC 9110). */

@@ -91,6 +91,17 @@ test('a header gets the value, which is a token unless the header describes the 
 })
 
 test.for([
+  [{ url: 'http://gw/api?access_token=$V' }, true],
+  [{ url: 'http://gw/api', body: '{"token":"$V"}' }, true],
+  [{ clientCommand: 'curl -H "Authorization: Bearer $V" http://gw/' }, true],
+  [{ command: 'cluster join --token $V' }, true],
+  [{ url: 'http://gw/api?name=$V' }, false],
+  [{ command: 'snapshot delete $V' }, false],
+] as const)('whether %j sends a token: %s', ([source, isToken]) => {
+  expect(tokensIn(JSON.parse(written(JSON.stringify(source))))).toEqual(isToken ? ['HAYWIRE_VALUE_V'] : [])
+})
+
+test.for([
   ['args old/$V', 'nightly 2', '<old/nightly 2>'],
   ['args $V', '/*', '</*>'],
   ['args "old/$V" \'$V\'', 'a b', '<old/a b><$HAYWIRE_VALUE_V>'],

@@ -15,6 +15,7 @@ import {
 import type { Expectation, Story } from '../../../scenario/steps/story.ts'
 import { saySource, timeoutOf } from '../../../source.ts'
 import { addressOf, dataNodesOf } from '../../../target/target.ts'
+import { secretVariable } from '../../../text/secrets-in-text.ts'
 import { eventually } from '../../../time/eventually.ts'
 import type { AfterChange } from '../../contract/observer.ts'
 import type { WebUi } from '../../contract/web-ui.ts'
@@ -129,7 +130,9 @@ export class Steps implements SourceSteps {
 
   readonly read: SourceSteps['read'] = async (written, options = {}) => {
     requireOptions('read', options, ['name', 'within', 'isToken'])
-    const { name = String(this.#remembered.size + 1), within, isToken = false } = options
+    const { name = String(this.#remembered.size + 1), within } = options
+    const variable = variableOf('VALUE', name)
+    const isToken = options.isToken || secretVariable.test(variable)
     const reader = this.#reader('read', confidentialIf(isToken, written), options, 'primary')
     const what = message('step.remember', 'remember {name}', { name })
     let value: Value | undefined
@@ -147,7 +150,6 @@ export class Steps implements SourceSteps {
           return valued.map(one => comparedWith(one, value, { called: first?.where ?? '' }))
         }),
     })
-    const variable = variableOf('VALUE', name)
     if (!value && !this.#parts.story.dryRun) throw new Error(`${name} could not be read, and later steps need it`)
     const remembered = { name, text: value?.text ?? `$${variable}` }
     if (value && isToken) this.#learnToken(value.text)
