@@ -1,9 +1,12 @@
 // The rule for a user's undo, of a step and of a fault: it runs only if its proof has changed since the action.
 import type { SourceResult } from '../source.ts'
+import { selected } from '../sources/conditions.ts'
+import { filledIn } from '../sources/placeholders.ts'
 import type { Source } from '../target/keys/source.ts'
+import { hasWords } from '../text/words.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { holdsFor } from '../values/compare.ts'
-import { hasSelector } from '../values/exact-read.ts'
+import { hasSelector, isExact } from '../values/exact-read.ts'
 import { withValuesOf } from '../values/select.ts'
 import { sayFound } from './baseline.ts'
 
@@ -22,6 +25,7 @@ interface Waiting {
  * completes the sentence `node-1 …`.
  */
 export function whyNotOwn(proof: Source, no: SourceResult, variables: Record<string, string>): string | undefined {
+  if (!isExact(proof)) return hidesState(proof, no, variables) ? `${no.problem}, ${needsExactRead}` : undefined
   const { values = [], mismatches = [] } = no.exact ?? {}
   const { noneOf = [], count } = withValuesOf(variables, proof)
   const unnamed = (mismatches.length > 0 || count !== undefined ? mismatches : values).filter(
@@ -62,4 +66,16 @@ export async function readUntil<Result>(
     ({ value }) => value,
     (error: unknown) => (error instanceof NotObserved && last ? last : Promise.reject(error)),
   )
+}
+
+const needsExactRead =
+  'so it may have something that `undo` would delete or overwrite. In `prove`, select the value with `field`, `cell` ' +
+  'or `extract`, and add `equals` or `count`: `haywire try` prints such reads. Or name the earlier state in `absent`'
+
+/** Whether a text match has found something other than the change, and does not say what. */
+function hidesState(proof: Source, { output }: SourceResult, variables: Record<string, string>): boolean {
+  const { expect, extract, absent = [] } = proof
+  if ((expect ?? extract) === undefined || output.status === 404 || output.status === 410) return false
+  const found = selected(output.text, proof, { place: { variables } })
+  return found.trim() !== '' && !absent.some(words => hasWords(found, filledIn(words, { variables })))
 }

@@ -24,7 +24,7 @@ test.for([
 
 const enable = 'do: { clientCommand: model-add maintenance }'
 const resync = 'do: { clientCommand: model-work 150, expect: ok, timeout: 10min }'
-const prove = 'prove: { clientCommand: model-items, expect: maintenance }'
+const prove = 'prove: { clientCommand: model-items, only: maintenance, expect: maintenance }'
 const disable = 'do: { clientCommand: model-drop maintenance }'
 const budget = { stopAtMs: 60_000, expectedMs: [1] }
 

@@ -42,7 +42,7 @@ test.for([
 ] as const)('%j, read by %j, goes to %s %s as %s', async ([output, extract, path, body, sent]) => {
   const [{ t, heal }, { url, received }] = await Promise.all([labWith(output, extract), api()])
   const request = { url: url + written(path), method: 'PUT', ...(body && { body: written(body) }) }
-  const prove = { url, expect: 'made' }
+  const prove = { url, expect: 'made', absent: 'none' }
   await Promise.allSettled([t.run(request, { undo: request, prove })])
   expect((await heal()).left).toEqual([])
   expect(received).toEqual(sent === undefined ? [] : [sent, sent])

@@ -98,7 +98,7 @@ export async function whyUndoIsUnsafe(aimed: Aimed): Promise<string | undefined>
   const { fault, node, context } = aimed
   const { undo, proveUndone: step } = fault.commands
   const isAutomatic = undo !== undefined && taskOf(undo) === undefined
-  if (!isAutomatic || typeof step !== 'object' || !step.negated || !isExact(step)) return undefined
+  if (!isAutomatic || typeof step !== 'object' || !step.negated) return undefined
   const no = await readSource(...asSource('prove', step, aimed))
   const why = whyNotOwn(step, no, variablesFor(fault, node, context.access.target))
   return why && `\`prove\` ${why}`

@@ -9,7 +9,11 @@ import { accessWith, consoleOf, startAppliance } from '../../systems/generic/app
 test('an answer that merely lacks the text of the fault proves no heal', async () => {
   let answer = 'Port: Online'
   using appliance = await startAppliance(() => answer)
-  const portOff = { do: 'port disable', prove: { command: 'show port', expect: 'Port: Offline' }, undo: 'port enable' }
+  const portOff = {
+    do: 'port disable',
+    prove: { command: 'show port', expect: 'Port: Offline', absent: 'Port: Online' },
+    undo: 'port enable',
+  }
   await using access = accessWith([consoleOf(appliance)], { faults: { 'port-off': portOff } })
   const context = { access, signal: untilEnd() }
   const fault = await customKind.prepare(targetFault('port-off', 'a', access).parameters, 'a', context)

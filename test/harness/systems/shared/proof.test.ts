@@ -39,6 +39,15 @@ describe('on a shell', () => {
     expect([(await heal()).left, log(), remaining()]).toEqual([[], [], []])
   })
 
+  test.for([
+    ['login-token', false],
+    ['serial', true],
+  ] as const)('a value that is remembered as %s is shown: %s', async ([name, isShown]) => {
+    const { t, events } = shell()
+    await t.read('printf %s%s tulip 4711', { name })
+    expect(JSON.stringify(events()).includes('tulip4711')).toBe(isShown)
+  })
+
   test('an effect may lag', async () => {
     const { t, path, heal } = shell()
     const lagging = `echo >> ${path}.reads; test $(wc -l < ${path}.reads) = 3`
@@ -220,7 +229,7 @@ describe('an exact proof', () => {
     [{ json: '$[*]', equals: 'off', noneOf: ['a', 'b'] }, ['["a","b"]', '["off","off"]', '["b","a"]']],
     [{ json: '$[*]', noneOf: ['test'] }, ['["a","test"]', '["a"]', '["a","b","test"]']],
     [{ json: '$[*]', count: 0 }, ['[1,2,3]', '[]', '[4]']],
-    [{ expect: 'suspended' }, ['Role: active', 'Role: suspended', 'Role: standby']],
+    [{ expect: 'suspended', absent: 'active' }, ['Role: active', 'Role: suspended', 'Role: standby']],
   ] as const)('%j: after %j, the change is undone', async ([keys, outputs]) => {
     const { act, heal, log, remaining } = product(keys, outputs)
     await act()
@@ -285,6 +294,18 @@ describe('on a console', () => {
     const { t, ended, heal } = await gateway(users)
     expect(await ended(t.run('user add monitor', proven))).toBe(result)
     expect([(await heal()).left, users]).toEqual([[], before])
+  })
+
+  test.for([
+    [{ expect: 'monitor 启用' }, /^unknown.*`undo` would delete or overwrite.*Nothing was done$/],
+    [{ expect: 'monitor', absent: 'root' }, /^unknown.*`undo` would delete or overwrite/],
+  ] as const)('a text proof with %j, which does not say what is there, changes nothing', async ([keys, result]) => {
+    const users = ['admin', 'root2']
+    const { t, ended, heal, received } = await gateway(users)
+    expect(await ended(t.run('user add monitor', { ...proven, prove: { command: 'user list', ...keys } }))).toMatch(
+      result,
+    )
+    expect([(await heal()).left, received.filter(line => line !== 'user list')]).toEqual([[], []])
   })
 
   test.for(['Added\nAlarms that are already raised stay', 'Error: the peer did not answer', 'Job 12\n...55%...100%'])(

@@ -3,7 +3,7 @@ faults:
   data-paths: { do: /root/paths offline, prove: multipath -ll | grep -q faulty, undo: /root/paths running }
   root-paths:
     do: { command: lun-map remove $HAYWIRE_NODE, on: san }
-    prove: { command: lun-map show $HAYWIRE_NODE, expect: unmapped, on: san }
+    prove: { command: lun-map show $HAYWIRE_NODE, expect: unmapped, absent: mapped, on: san }
     undo: { clientCommand: ./map-and-reset $HAYWIRE_NODE }
     effect: down
     timeout: 20min

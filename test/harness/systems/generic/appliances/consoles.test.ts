@@ -161,9 +161,13 @@ test.for([
   )
 })
 
+const byText = { field: undefined, equals: undefined }
+
 test.for([
   [{}, 'showed Action: permit, which `undo` might delete. If `undo` restores that value, add `noneOf: ["permit"]`'],
   [{ noneOf: ['permit'] }, 'ready'],
+  [{ ...byText, expect: ['Action: deny'] }, 'so it may have something that `undo` would delete or overwrite'],
+  [{ ...byText, expect: ['Action: deny'], absent: ['Action: permit'] }, 'ready'],
 ] as const)('a fault whose proof, with %j, finds a rule that is already there: %s', async ([keys, said]) => {
   using a = await startAppliance(() => 'Action: permit')
   await using access = accessWith([consoleOf(a)])

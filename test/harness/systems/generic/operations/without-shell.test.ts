@@ -33,7 +33,7 @@ function lab(keys = tasks) {
     'web: "http://127.0.0.1/"',
     `clientCommands: { workingDirectory: ${files.folder} }`,
     `power: { driver: commands, ${power}, workingDirectory: ${files.folder} }`,
-    `faults: { cable: { ${keys}, prove: { clientCommand: cat link, expect: down } } }`,
+    `faults: { cable: { ${keys}, prove: { clientCommand: cat link, expect: down, absent: up } } }`,
   )
   const parts = { ...files, access: accessTo(target), kinds: faultKinds }
   return { ...parts, parts, target, link, leases: new Leases(parts), fault: targetFault('cable', 'n1', { target }) }
