@@ -53,6 +53,7 @@ function targetAt(logins: Record<string, SshAccess>, url: string): object {
       root: { sudoPassword: 'env:SUDO' },
     })),
     capabilities: { recorder: true },
+    limits: { outage: '60s' },
     endpoints: {
       web: {
         url: url.replace('//', '//admin:written-4711-url@'),
