@@ -77,3 +77,4 @@ faults:
     do: pcs property set maintenance-mode=true
     prove: crm_attribute --name maintenance-mode --query --quiet | grep -qx true
     undo: crm_attribute --name maintenance-mode --delete
+    proveUndone: crm_attribute --name maintenance-mode --query --quiet --default false | grep -qx false

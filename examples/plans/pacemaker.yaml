@@ -11,6 +11,7 @@ faults:
     do: pcs node standby
     prove: crm_standby --query --quiet | grep -qw on
     undo: pcs node unstandby
+    proveUndone: crm_standby --query --quiet | grep -qw off
     effect: stopped
 x-sources:
   - &status { command: crm_mon --output-as=xml }

@@ -1,5 +1,5 @@
 // The rule for a user's undo, of a step and of a fault: it runs only if its proof has changed since the action.
-import type { SourceResult } from '../source.ts'
+import { expectsText, type SourceResult } from '../source.ts'
 import { selected } from '../sources/conditions.ts'
 import { filledIn } from '../sources/placeholders.ts'
 import type { Source } from '../target/keys/source.ts'
@@ -41,6 +41,19 @@ export function whyNotOwn(proof: Source, no: SourceResult, variables: Record<str
   )
 }
 
+/**
+ * The same for a proof that expects no text, such as `grep -q active`, which shows nothing of what it has found. It is
+ * safe if it has found no page, if it tests for the undo's own file, or if the undo has a name of this run.
+ */
+export function whyBlind(proof: Source, undo: Source, no?: SourceResult): string | undefined {
+  if (expectsText(proof) || isNotFound(no?.output)) return undefined
+  const [proving, undoing] = [proof.command ?? proof.clientCommand ?? '', JSON.stringify(undo)]
+  const [, file] = /^test -e (\S+)$/.exec(proving.trim()) ?? []
+  const hasFile = file !== undefined && (undo.command ?? undo.clientCommand)?.split(/[\s;]+/).includes(file)
+  if (hasFile || /\$\{?HAYWIRE_UNIQUE\b/.test(undoing)) return undefined
+  return 'says no without showing what is there now, which `undo` might delete'
+}
+
 /** The reading that decides about an undo, which must not run after `as before`. `read` must not reject. */
 export function readBeforeUndo<Result extends { reading: Reading }>(
   read: () => Promise<Result>,
@@ -75,7 +88,11 @@ const needsExactRead =
 /** Whether a text match has found something other than the change, and does not say what. */
 function hidesState(proof: Source, { output }: SourceResult, variables: Record<string, string>): boolean {
   const { expect, extract, absent = [] } = proof
-  if ((expect ?? extract) === undefined || output.status === 404 || output.status === 410) return false
+  if ((expect ?? extract) === undefined || isNotFound(output)) return false
   const found = selected(output.text, proof, { place: { variables } })
   return found.trim() !== '' && !absent.some(words => hasWords(found, filledIn(words, { variables })))
+}
+
+function isNotFound(output: SourceResult['output'] | undefined): boolean {
+  return output?.status === 404 || output?.status === 410
 }

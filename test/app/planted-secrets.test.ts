@@ -85,6 +85,7 @@ function targetAt(logins: Record<string, SshAccess>, url: string): object {
         do: `${careless('do')}; : written-4711-copy; touch /run/vagrant`,
         prove: `${careless('prove')}; test -e /run/vagrant`,
         undo: `${careless('undo')}; test -e /run/repaired; rm -f /run/vagrant; echo $DB_PASSWORD >/run/undone`,
+        proveUndone: 'test ! -e /run/vagrant',
       },
     },
     inSync: { settings: { command: `${careless('sync')}; cat /run/redis.conf` } },

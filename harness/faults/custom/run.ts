@@ -4,11 +4,12 @@ import { bounded } from '../../bounded-command.ts'
 import type { Proof } from '../../fault.ts'
 import { introduction, nodeOf, userEnvOn } from '../../own-commands.ts'
 import { asAction, withActionTimeout } from '../../running-actions.ts'
-import { goesToShell, readSource, runSource, expectsText } from '../../source.ts'
+import { goesToShell, longForm, readSource, runSource, expectsText } from '../../source.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { eventually, type PollResult, NotObserved } from '../../time/eventually.ts'
 import {
   machineFor,
+  nothing,
   taskOf,
   variablesFor,
   type Aimed,
@@ -20,7 +21,7 @@ import { answerOfExit } from '../../text/no-answer.ts'
 import { ableToFail, endsInFilter } from '../../text/strict-script.ts'
 import { watchingPipes } from '../../text/watched-pipes.ts'
 import { baselineOf, differenceFrom } from '../baseline.ts'
-import { whyNotOwn, type Reading } from '../own-change.ts'
+import { whyBlind, whyNotOwn, type Reading } from '../own-change.ts'
 import { isFamiliar } from './familiar.ts'
 import { sayMs } from '../../time/duration.ts'
 import { isExact } from '../../values/exact-read.ts'
@@ -96,11 +97,14 @@ export async function withUsualAnswer(aimed: Aimed): Promise<CustomFault> {
 /** Why `undo` could delete something that is already there, if no `proveUndone` says what must be there. */
 export async function whyUndoIsUnsafe(aimed: Aimed): Promise<string | undefined> {
   const { fault, node, context } = aimed
-  const { undo, proveUndone: step } = fault.commands
-  const isAutomatic = undo !== undefined && taskOf(undo) === undefined
-  if (!isAutomatic || typeof step !== 'object' || !step.negated) return undefined
-  const no = await readSource(...asSource('prove', step, aimed))
-  const why = whyNotOwn(step, no, variablesFor(fault, node, context.access.target))
+  const { prove, undo, proveUndone: step } = fault.commands
+  const isImplied = typeof step === 'object' ? step.negated : negatedIn(step ?? '') !== undefined
+  if (!isImplied || undo === undefined || undo === nothing || taskOf(undo) !== undefined) return undefined
+  const no = typeof step === 'object' ? await readSource(...asSource('prove', step, aimed)) : undefined
+  const proof = longForm(prove)
+  const blind = whyBlind(proof, longForm(undo), no)
+  if (blind) return `\`prove\` ${blind}. Add \`proveUndone\`, which succeeds only in the state that \`undo\` leaves`
+  const why = no && whyNotOwn(proof, no, variablesFor(fault, node, context.access.target))
   return why && `\`prove\` ${why}`
 }
 

@@ -158,7 +158,7 @@ test.for([
   ['busy', 'unhealed', 'unfit'],
 ])("after Ctrl-C, a step's undo follows the heal: %s", async ([undo, verdict, next]) => {
   const run = session()
-  const prove = { url: 'http://a/is-off' }
+  const prove = { url: 'http://a/is-off', json: '$.off', count: 1 }
   run.access.readSource = async ({ url }) => {
     if (url !== prove.url) run.access.done.push(url)
     return {

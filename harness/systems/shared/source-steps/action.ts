@@ -1,6 +1,6 @@
 // The action of a step with its `undo` and its `prove`: what it does on one node, and what shows that it has worked.
 import type { Fault } from '../../../fault.ts'
-import { readUntil, whyNotOwn } from '../../../faults/own-change.ts'
+import { readUntil, whyBlind, whyNotOwn } from '../../../faults/own-change.ts'
 import type { StepEvent } from '../../../history/history.ts'
 import { stepChange } from '../../../leases/journal.ts'
 import { message } from '../../../message.ts'
@@ -130,7 +130,9 @@ export class Action {
 
   #objectionTo(before: Answer, proof: Source): string | undefined {
     if (before.answer !== false) return `${before.problem ?? 'already shows the change'}, so nothing was done`
-    const why = this.undo && whyNotOwn(proof, before, variablesAt(before.place))
+    if (!this.undo) return undefined
+    const blind = whyBlind(proof, this.undo.source, before)
+    const why = blind ? `${blind}. ${exactProof}` : whyNotOwn(proof, before, variablesAt(before.place))
     return why && `${why}. Nothing was done`
   }
 
@@ -154,6 +156,10 @@ export class Action {
     return prove.reader.concluded([{ ...proof, answer, problem: said }])
   }
 }
+
+const exactProof =
+  'Make `prove` an exact read: of something new, as in `cell: { row: NAME, column: Name }, count: 1`, or of a ' +
+  'changed value, as in `field: LABEL, equals: NEW, noneOf: OLD`'
 
 export const beforeAction = {
   title: message('step.change-not-there', 'the change is not there before the action'),

@@ -48,10 +48,32 @@ describe('on a shell', () => {
     expect(JSON.stringify(events()).includes('tulip4711')).toBe(isShown)
   })
 
+  test.for([
+    (file: string) => ({ command: `cat ${file}`, absent: 'locked' }),
+    (file: string) => `grep -q active ${file}`,
+  ])('a proof of a state could hide a locked account, so nothing is done: %s', async proofOf => {
+    const { t, path, heal, ended } = shell()
+    const account = `${path}.account`
+    writeFileSync(account, 'locked')
+    const step = t.run(`echo active > ${account}`, { prove: proofOf(account), undo: `rm ${account}`, within })
+    expect(await ended(step)).toMatch(/^unknown: .*which `undo` might delete. Make `prove` an exact read/)
+    expect([(await heal()).left, readFileSync(account, 'utf8')]).toEqual([[], 'locked'])
+  })
+
+  test('if a text proof becomes ambiguous after the action, the undo runs', async () => {
+    const { t, path, heal, ended, remaining } = shell()
+    const users = `${path}.users`
+    writeFileSync(users, '')
+    const prove = { command: `cat ${users}`, expect: 'monitor' }
+    const step = t.run(`echo monitor: locked >> ${users}`, { prove, undo: `sed -i /monitor/d ${users}`, within })
+    expect(await ended(step)).toMatch(/^unknown: .*label/)
+    expect([(await heal()).left, remaining(), readFileSync(users, 'utf8')]).toEqual([[], [], ''])
+  })
+
   test('an effect may lag', async () => {
     const { t, path, heal } = shell()
     const lagging = `echo >> ${path}.reads; test $(wc -l < ${path}.reads) = 3`
-    await t.run('true', { undo: 'true', prove: lagging })
+    await t.run('true', { undo: 'true $HAYWIRE_UNIQUE', prove: lagging })
     expect([(await heal()).left, readFileSync(`${path}.reads`, 'utf8').length]).toEqual([[], 5])
   })
 
@@ -90,8 +112,8 @@ describe('on a shell', () => {
   })
 
   test('an undo without an effect is a remaining change', async () => {
-    const { t, add, proven, heal, remaining } = shell()
-    await t.run(add, { ...proven, undo: 'echo Deleted' })
+    const { t, add, file, proven, heal, remaining } = shell()
+    await t.run(add, { ...proven, undo: `echo Deleted ${file}` })
     expect((await heal()).left[0]).toContain('`undo` on n1 reported no error; `prove` on n1 still shows the change')
     expect(remaining()).toEqual(['not-undone'])
   })
@@ -101,7 +123,7 @@ describe('on a shell', () => {
     await t.run(add, {
       ...proven,
       prove: `test -e ${path}.broken && exit 2; test -e ${file}`,
-      undo: `touch ${path}.broken`,
+      undo: `touch ${path}.broken ${file}`,
     })
     expect((await heal()).left[0]).toContain('exited 2, which is unlike its answer before the action')
   })
@@ -127,16 +149,16 @@ describe('on a shell', () => {
   test('the proof follows an undo to the new primary', async () => {
     const { t, logs, log, path, heal } = shell()
     const prove = `${logs('"$HAYWIRE_PRIMARY"')}; test -e ${path}.made`
-    await t.run(`touch ${path}.made`, { prove, undo: { command: `rm ${path}.made`, on: 'primary' } })
+    await t.run(`touch ${path}.made`, { prove, undo: { command: `rm ${path}.made # $HAYWIRE_UNIQUE`, on: 'primary' } })
     expect([(await heal()).left, log(), existsSync(`${path}.made`)]).toEqual([[], ['n1', 'n1', 'n2', 'n2'], false])
   })
 
   test('nothing is done if a remembered value would keep the undo from running', async () => {
     const { t, add, proven, log, remaining, ended } = shell()
     await t.read('echo nightly 2', { name: 'name' })
-    expect(await ended(t.run(add, { ...proven, undo: 'snapctl delete $HAYWIRE_VALUE_NAME' }))).toContain(
-      '`undo` could not run',
-    )
+    expect(
+      await ended(t.run(add, { ...proven, undo: 'snapctl delete $HAYWIRE_UNIQUE $HAYWIRE_VALUE_NAME' })),
+    ).toContain('`undo` could not run')
     expect([log(), remaining()]).toEqual([[], []])
   })
 })
@@ -278,7 +300,7 @@ describe('on a console', () => {
     return { ...lab({ access }), received: appliance.received }
   }
 
-  const unmade = { clientCommand: 'false' }
+  const unmade = { clientCommand: 'echo []', json: '$[*]', count: 1 }
   const proven = {
     on: 'a',
     undo: 'user delete monitor',

@@ -53,6 +53,18 @@ describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
     await expect(tryFault('switchover', access as never, signal)).rejects.toThrow('Add `proveUndone`')
   })
 
+  test.for([
+    ['grep -q active /run/account', '', 'which `undo` might delete. Add `proveUndone`'],
+    ['grep -q active /run/account', 'proveUndone: test ! -e /run/account', 'It must exit 0 before the fault'],
+  ])('the proof %s with %j does not let `undo` delete a locked account', async ([prove, more, why]) => {
+    const fault = `do: echo active > /run/account, prove: ${prove}, undo: rm /run/account, ${more}`
+    const target = read(`account: { ${fault} }`)
+    const { access, sh } = await sandbox(target)
+    await sh('echo locked > /run/account')
+    await expect(inject(access, customKind, targetFault('account', 'n1', { target }))).rejects.toThrow(why)
+    expect(await sh('cat /run/account')).toBe('locked')
+  })
+
   test('target check runs neither `do` nor `undo`, and finds a proof that cannot fail', async () => {
     const target = read(`${maintenance}, blind: { do: touch /run/m, prove: 'true', undo: touch /run/m }`)
     const { access, sh } = await sandbox(target)
