@@ -1,9 +1,14 @@
 // Finds the pipelines of a shell script, also inside `$( )`, functions and compound commands.
 
-/** One command of a pipeline, as a range of the script. */
-export interface Stage {
+export interface Range {
   start: number
   end: number
+}
+
+/** One command of a pipeline, which may be the only one. */
+export interface Stage extends Range {
+  /** the word after its `sh -c` */
+  script?: Range | undefined
 }
 
 /** Leaves out what `|| true` follows, because that may fail. Finds none in a script that a shell could not parse. */
@@ -20,6 +25,7 @@ const beforeCommand = new Set(['!', 'then', 'else', 'elif', 'do'])
 const blanks = /(?:[ \t]|\\\n)*(?:#.*)?/y
 const operator = /&&|\|\||;;|[;&|()\n]/y
 const redirection = /<<<|<<-?|[<>]&|>\||[<>]/y
+const runsScript = /^(?!exec |echo |printf )(?:.*[\s/])?(?:ba|da|a)?sh\s+(?:(?:-\S+|pipefail)\s+)*-[a-z]*c[a-z]*\s+$/s
 const tolerance = /\s*(?:true|:)(?![^\s;&|)`])/y
 
 class ScriptReader {
@@ -42,7 +48,7 @@ class ScriptReader {
     let isCommand = true
     let isPattern = closer === 'esac'
     const endPipeline = (): void => {
-      if (stage && stages.length > 0) this.pipelines.push([...stages, stage])
+      if (stage) this.pipelines.push([...stages, stage])
       stages = []
       stage = undefined
       isCommand = true
@@ -68,7 +74,10 @@ class ScriptReader {
         const inner: string | undefined = isCommand || token === '(' ? closers.get(token) : undefined
         if (inner !== undefined && !this.readList(inner)) return false
         if (isCommand && token === '[[') this.#take(/.*?\s\]\]/sy)
-        stage = { start: stage?.start ?? start, end: this.#at }
+        stage = { start, ...stage, end: this.#at }
+        // Backticks would take the backslashes out of a rewritten script.
+        if (!this.#isInBackticks && runsScript.test(this.#script.slice(stage.start, start)))
+          stage.script ??= { start, end: this.#at }
         // The body of a function follows its `()`.
         isCommand = inner !== undefined
       }

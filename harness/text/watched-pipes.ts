@@ -2,6 +2,7 @@
 //
 // `pipefail` cannot do that: dash lacks it, `!` turns its failure into a yes, and `test $(a | b)` ignores it.
 import { quote } from '../access.ts'
+import { withInnerScript } from './inner-script.ts'
 import { pipelinesIn } from './pipelines.ts'
 
 /** What such a script prints on standard error when it exits 125 instead of 0. */
@@ -24,27 +25,45 @@ export function heedingPipes(script: string): string {
 
 /** Each command before a pipe reports its failure. Every line keeps its number. */
 export function reportingPipes(script: string): string {
-  const insertions = pipelinesIn(script).flatMap(stages =>
-    stages.flatMap(({ start, end }, index) => {
+  const edits = pipelinesIn(script).flatMap(stages =>
+    stages.flatMap(({ start, end, script: word }, index) => {
       const command = script.slice(start, end)
-      const wrapping = index < stages.length - 1 ? beforePipe(command) : afterPipe(command)
-      return wrapping?.map((text, side) => ({ text, at: side === 0 ? start : end })) ?? []
+      const piped = index < stages.length - 1 ? beforePipe(command) : index > 0 ? afterPipe(command) : undefined
+      const inner = word && withInnerScript(script.slice(word.start, word.end), exitingWithReport)
+      const [opening, closing] = piped ?? ['', '']
+      const [before, after] = inner ? [opening + passingOnReport, `)${closing}`] : [opening, closing]
+      if (before === '') return []
+      return [
+        { start, end: start, text: before },
+        { start: end, end, text: after },
+        ...(inner ? [{ ...word, text: inner }] : []),
+      ]
     }),
   )
-  if (insertions.length === 0) return script
-  const reporting = insertions
-    .toSorted((a, b) => b.at - a.at)
-    .reduce((done, { text, at }) => done.slice(0, at) + text + done.slice(at), script)
+  if (edits.length === 0) return script
+  const reporting = edits
+    .toSorted((a, b) => b.start - a.start)
+    .reduce((done, { start, end, text }) => done.slice(0, start) + text + done.slice(end), script)
   return `${report}; ${reporting}`
 }
+
+/** No signal leaves `sudo -u` or a container, so an inner script reports by exiting 121 for yes, or 122 for no. */
+function exitingWithReport(script: string): string {
+  const reporting = reportingPipes(script)
+  const exit = 'set -- $?; [ -z "${haywire_failed-}" ] || [ ${1} -ge 124 ] || exit $((121 + (${1} > 0)))'
+  return reporting === script ? script : `trap haywire_failed=1 URG; trap ${quote(exit)} EXIT; ${reporting}`
+}
+
+const passingOnReport = " (trap 'case $? in 121) kill -URG 0; exit 0 ;; 122) kill -URG 0; exit 1 ;; esac' EXIT; "
 
 /**
  * After `grep -q` or `head` has left, a program fails with SIGPIPE or an exit code of its own, which is no failure. A
  * line break tests for that. The report is a signal, which no redirection hides; other processes ignore SIGURG.
+ * Variables have braces, because `sudo -i` expands all others too early.
  */
 const report =
-  'haywire_ended() { set -- $? "$1"; [ $1 -gt $2 ] || exit $1; trap "" PIPE; ' +
-  'echo 2>/dev/null || exit 0; kill -URG 0; exit $1; }'
+  'haywire_ended() { set -- $? "${1}"; [ ${1} -gt ${2} ] || exit ${1}; trap "" PIPE; ' +
+  'echo 2>/dev/null || exit 0; kill -URG 0; exit ${1}; }'
 
 function beforePipe(command: string): [string, string] | undefined {
   if (/^(?:echo|printf)\s/.test(command)) return undefined
@@ -57,5 +76,5 @@ function beforePipe(command: string): [string, string] | undefined {
 /** Before 1.7, `jq -e` exits 0 on empty input. A stopped service must be a "no" there, as it is with grep. */
 function afterPipe(command: string): [string, string] | undefined {
   if (!/^jq\s(?:.*\s)?(?:-[a-z]*e[a-z]*|--exit-status)(?:\s|$)/s.test(command)) return undefined
-  return [' { haywire_input=$(cat); [ -n "$haywire_input" ] && printf "%s\\n" "$haywire_input" | ', '; }']
+  return [' { haywire_input=$(cat); [ -n "${haywire_input}" ] && printf "%s\\n" "${haywire_input}" | ', '; }']
 }

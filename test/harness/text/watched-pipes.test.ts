@@ -17,6 +17,8 @@ const [yes, no, unknown] = [0, 1, 125]
 const down = 'sh -c "exit 28"'
 const up = 'sh -c "echo primary"'
 const degraded = 'sh -c "echo primary; exit 3"'
+/** As with `sudo -u`, no signal from inside reaches the outer shell. */
+const apart = 'timeout 60'
 /** As jq 1.6 does, it exits 0 on empty input. */
 const jq = 'jq() { ! grep -q standby; }; '
 
@@ -44,6 +46,16 @@ describe.concurrent.each(['/bin/sh', '/bin/bash'].filter(existsSync))('in %s', s
     [`! sh <<'END' | grep -q standby\nexit 2 # it's a | b\nEND`, unknown],
     [`{ ${degraded} || true; } | grep -q primary`, yes],
     [`n=$(${down} | wc -l) || true\n${up} | grep -q primary`, yes],
+    [`sh -c '${up} | grep -q primary'`, yes],
+    [`${apart} sh -c '${down} | grep -q primary'`, no],
+    [`${apart} sh -ec '${degraded} | grep -q primary' 2>/dev/null`, unknown],
+    [`${apart} ${shell} -c '${jq}${down} | jq -e .primary'`, no],
+    [`${apart} ${shell} -c '${jq}${up} | jq -e .primary'`, yes],
+    [`! ${apart} sh -c '${down} | grep -q standby'`, unknown],
+    [`! ${apart} sh -c '${degraded} | grep -q primary'`, no],
+    [`${apart} sh -c '${down} | wc -l' | grep -q .`, unknown],
+    [`code=3; ${apart} sh -c "(echo primary; exit $code) | grep -q 'primary'"`, unknown],
+    [`sh -c '${degraded} | grep -q primary' || true`, yes],
     ['yes | grep -q y', yes],
     ['yes | head -1 | grep -q y', yes],
     ['! yes | grep -q y', no],
@@ -59,6 +71,7 @@ describe.concurrent.each(['/bin/sh', '/bin/bash'].filter(existsSync))('in %s', s
     'cat <<-END | tr a b\n\ta | $(echo a)\n\tEND\n(echo c) | cat',
     'echo "$(case a in (a) pwd | wc -l ;; esac)"',
     'head -c 3 /dev/zero | cksum',
+    String.raw`x="a'b"; sh -c "expr \"$x\" | sed 's/\$/\./'"' | tr b "$1"; exit 3' sh c`,
   ])('%j prints what it would as it is written', async script => {
     expect(reportingPipes(script)).not.toBe(script)
     expect(await ran(shell, ableToFail(script))).toEqual(await ran(shell, script))

@@ -1,0 +1,23 @@
+// Rewrites the script of a `sh -c`, which is one quoted word of another script.
+import { quote } from '../access.ts'
+
+const piece = /'([^']*)'|"((?:\\.|[^"\\`])*)"|\\(')/gsy
+const inDoubleQuotes = /\\([$`"\\])|\\\n|(\$(?:[a-zA-Z_]\w*|\d|\{\w+\}))/g
+/** Private characters enclose a variable of the outer script. */
+const variable = /\uE000(.*?)\uE001/g
+
+/** Undefined if `rewrite` changes nothing, or if the word has more than quoted text and plain variables. */
+export function withInnerScript(word: string, rewrite: (script: string) => string): string | undefined {
+  const pieces = [...word.matchAll(piece)]
+  const isComputed = pieces.some(({ 2: text = '' }) => text.replaceAll(inDoubleQuotes, '').includes('$'))
+  if (isComputed || pieces.map(([written]) => written).join('') !== word) return undefined
+  const script = pieces.map(([, single, double, escaped]) => single ?? escaped ?? unescaped(double ?? '')).join('')
+  const rewritten = rewrite(script)
+  return rewritten === script ? undefined : quote(rewritten).replaceAll(variable, (_, name: string) => `'"${name}"'`)
+}
+
+function unescaped(text: string): string {
+  return text.replaceAll(inDoubleQuotes, (_, escaped?: string, name?: string) =>
+    name === undefined ? (escaped ?? '') : `\uE000${name}\uE001`,
+  )
+}
