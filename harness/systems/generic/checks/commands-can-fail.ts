@@ -51,17 +51,15 @@ export function doubtingWrites(check: Check): Check {
 }
 
 const problemsIn = memoized((view): Finding[] => [
-  ...(hasHealthFailed(view) ? [] : healthOnStoppedNodes(view).slice(0, 1)),
+  ...healthOnStoppedNodes(view).slice(0, 1),
   ...[...writesWithoutNodes(view), ...writesWithoutPrimary(view)].slice(0, 1),
 ])
 
-/** A cluster-wide command may pass on a stopped node, and a node that is off cannot be asked. */
+/** A node that is off cannot be asked. */
 function healthCaveats(view: ScenarioView): string[] {
-  const wasStopped = healthOnStoppedNodes(view).length > 0
-  if (hasHealthFailed(view))
-    return wasStopped ? ['`healthCheck` passes on a stopped node, so it does not test the node that it runs on'] : []
-  const wasAsked = wordsOf(view).some(({ readings }) => readings.some(({ value }) => value?.whole))
-  if (!wasAsked || wasStopped || lossesOf(view).length === 0) return []
+  const answers = new Set(wordsOf(view).flatMap(({ readings }) => readings.map(({ value }) => value?.whole)))
+  if (answers.has(false) || !answers.has(true)) return []
+  if (healthOnStoppedNodes(view).length > 0 || lossesOf(view).length === 0) return []
   const down = endpointDownWhileHealthy(view)
   const seen = down === undefined ? 'it never did, although a node was lost' : `it passed while ${down} was down`
   return [`\`healthCheck\` was not shown able to fail: ${seen} (a stop with \`onNodes.stop\` tests that it can)`]
@@ -85,10 +83,7 @@ function endpointDownWhileHealthy(view: ScenarioView): string | undefined {
   })[0]
 }
 
-function hasHealthFailed(view: ScenarioView): boolean {
-  return wordsOf(view).some(({ readings }) => readings.some(({ value }) => value?.whole === false))
-}
-
+/** A cluster-wide command may pass on the stopped node. It shows the return only if a peer's fails until the heal. */
 function healthOnStoppedNodes(view: ScenarioView): Finding[] {
   return faultsOf(view)
     .filter(({ mechanism }) => mechanism === 'node-stop')
@@ -98,6 +93,7 @@ function healthOnStoppedNodes(view: ScenarioView): Finding[] {
       const answers = takenIn({ from, to }, readings).map(({ value }) => value?.whole)
       // A command that hangs on a stopped node does tell it from a running one.
       if (answers.includes(false) || answers.filter(Boolean).length <= Math.max(1, answers.length / 2)) return []
+      if (wordsOf(view).some(peer => takenIn({ from, to }, peer.readings).at(-1)?.value?.whole === false)) return []
       const why = `\`healthCheck\` has checked nothing: it kept exiting 0 while ${stop.node} was stopped`
       return finding(`${why}, ${fromTo(from, to)}. Make it test the service on its own node`, from, to)
     })

@@ -17,27 +17,28 @@ function verdictOn(events: HistoryEvent[][], check = commandsCanFail.name): stri
   return found && `${found.verdict}: ${found.why}`
 }
 
-const stopped = (whole: (node: string) => boolean | null): HistoryEvent[][] => [
+const stopped = (whole: (node: string, seconds: number) => boolean | null): HistoryEvent[][] => [
   fault(10, 'n1', 'stop-node', 'n1'),
   heal(40, 'n1', 'stop-node', 'n1'),
-  statuses((node, seconds) => ({ whole: seconds < 10 || seconds > 40 || whole(node) })),
+  statuses((node, seconds) => ({ whole: seconds < 10 || seconds > 40 || whole(node, seconds) })),
 ]
 
 test('a health check that is always true has checked nothing', () => {
   expect(verdictOn(stopped(() => true))).toMatch(/^unknown: `healthCheck` has checked nothing: .* while n1 was stopped/)
 })
 
+test('a brief failure on another node does not show that the stopped one has returned', () => {
+  const events = stopped((node, seconds) => node === 'n1' || seconds > 16)
+  expect(verdictOn(events)).toMatch(/^unknown: `healthCheck` has checked nothing/)
+})
+
 test.each([
-  ['fails on the stopped node', (node: string) => node !== 'n1', []],
-  ['hangs on the stopped node', (node: string) => node !== 'n1' || null, []],
-  [
-    'fails only on the other node',
-    (node: string) => node === 'n1',
-    ['`healthCheck` passes on a stopped node, so it does not test the node that it runs on'],
-  ],
-])('a health check that %s counts', (_, whole, caveats) => {
+  ['fails on the stopped node', (node: string) => node !== 'n1'],
+  ['hangs on the stopped node', (node: string) => node !== 'n1' || null],
+  ['fails on the other node until the heal', (node: string) => node === 'n1'],
+])('a health check that %s counts', (_, whole) => {
   const events = stopped(whole)
-  expect([verdictOn(events), commandsCanFail.measure?.(viewOf(events))]).toEqual([undefined, { caveats }])
+  expect([verdictOn(events), commandsCanFail.measure?.(viewOf(events))]).toEqual([undefined, { caveats: [] }])
 })
 
 test.each([
