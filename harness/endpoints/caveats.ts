@@ -32,12 +32,13 @@ const weakEvidence: Partial<Record<EndpointEvidence, EndpointCaveat['name']>> = 
 }
 
 /** The caveats of each endpoint that the run event names, once for an endpoint that every node has. */
-export function endpointCaveats({ run }: Pick<ScenarioView, 'run'>): EndpointCaveat[] {
-  const noted: unknown = run?.target?.doors
-  const endpoints = (Array.isArray(noted) ? noted : []).filter(
-    (one?: Partial<NotedEndpoint>) => one?.name,
-  ) as NotedEndpoint[]
-  return endpointCaveatsOf(endpoints)
+export function endpointCaveats(view: Pick<ScenarioView, 'run'>): EndpointCaveat[] {
+  return endpointCaveatsOf(endpointsOf(view))
+}
+
+/** Whether no endpoint has a command or a condition on its answer. */
+export function checksNoContent(view: Pick<ScenarioView, 'run'>): boolean {
+  return endpointsOf(view).every(({ evidence = 'connection' }) => evidence in weakEvidence)
 }
 
 export function endpointCaveatsOf(endpoints: NotedEndpoint[]): EndpointCaveat[] {
@@ -60,4 +61,9 @@ export function endpointCaveatsOf(endpoints: NotedEndpoint[]): EndpointCaveat[] 
       return { name, endpoint, says: `endpoint ${endpoint}: ${says}${where}`, remedy: way }
     })
   })
+}
+
+function endpointsOf({ run }: Pick<ScenarioView, 'run'>): NotedEndpoint[] {
+  const noted: unknown = run?.target?.doors
+  return (Array.isArray(noted) ? noted : []).filter((one?: Partial<NotedEndpoint>) => one?.name) as NotedEndpoint[]
 }

@@ -12,15 +12,16 @@ import type { ReactiveCheck } from '../../../checks/judge.ts'
 import { costCaveats, remoteCaveats } from '../sampler/caveats.ts'
 import { calibrationsIn } from '../sampler/pace.ts'
 import { records } from '../writes.ts'
+import { blindEndpoints } from './blind-endpoints.ts'
 import { endpoints } from './endpoints.ts'
-import { wordsOf } from './readings.ts'
+import { standbyUntil, wordsOf } from './readings.ts'
 
 /** It never fails, because the problem is the command's. It is listed only if it has found one. */
 export const commandsCanFail: ReactiveCheck = {
   name: 'commands-can-fail',
   title: 'Commands can fail',
   topic: 'negative controls',
-  statement: 'The health check fails if a node is stopped, and a write fails if no node can accept it.',
+  statement: 'The health check fails if a node is stopped, and a request or write fails if no node can accept it.',
   bounds: [],
   applies: () => false,
   alsoIf: view => problemsIn(view).length > 0,
@@ -52,6 +53,7 @@ export function doubtingWrites(check: Check): Check {
 
 const problemsIn = memoized((view): Finding[] => [
   ...healthOnStoppedNodes(view).slice(0, 1),
+  ...blindEndpoints(view).slice(0, 1),
   ...[...writesWithoutNodes(view), ...writesWithoutPrimary(view)].slice(0, 1),
 ])
 
@@ -115,12 +117,8 @@ const writesWithoutPrimary = memoized((view): Finding[] => {
   return downsOf(view).flatMap(fault => {
     const window = inForce([fault])
     const others = wordsOf(view).filter(({ node }) => node !== fault.node && dataNodesIn(view).includes(node))
-    const standbyUntil = others.map(({ readings }) => {
-      const answers = takenIn(window, readings)
-      const changed = answers.findIndex(({ value }) => value?.holds !== false || value.services)
-      return (changed < 0 ? answers.at(-1) : answers[changed - 1])?.t ?? -Infinity
-    })
-    const writes = others.length > 0 ? acknowledgedIn(view, { ...window, to: Math.min(...standbyUntil) }) : []
+    const to = Math.min(...others.map(({ readings }) => standbyUntil(takenIn(window, readings))))
+    const writes = others.length > 0 ? acknowledgedIn(view, { ...window, to }) : []
     if (writes.some(write => found.has(write))) return []
     return uncheckedWrites(
       writes,

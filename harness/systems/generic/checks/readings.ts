@@ -35,6 +35,12 @@ export const wordsOf = memoized((view): (Readings<NodeWord> & { node: string })[
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: wordProbe, node }, readWord) })),
 )
 
+/** Until when a node's answers show without a break that it is primary of nothing. */
+export function standbyUntil(answers: ProbeReading<NodeWord>[]): number {
+  const changed = answers.findIndex(({ value }) => value?.holds !== false || value.services)
+  return (changed < 0 ? answers.at(-1) : answers[changed - 1])?.t ?? -Infinity
+}
+
 export const upstreamsOf = memoized(view => readingsOf(view, { probe: upstreamProbe }, readUpstream))
 
 /** Which server answered at the endpoints that move with the primary, if the responses say so. */

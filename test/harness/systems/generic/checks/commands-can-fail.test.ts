@@ -67,6 +67,39 @@ test.each([
   expect(commandsCanFail.measure?.(view)).toEqual({ caveats: [expect.stringContaining(words)] })
 })
 
+/** The primary is off from 10 s to 40 s, and the limit is 5 s. The endpoint refuses connections until `servesAt`. */
+function verdictOnFailover({ takeoverAt = 25, servesAt = 10, hasCondition = false, more = [] as HistoryEvent[] }) {
+  const connections = sampleSeries(0, 60, 500, seconds =>
+    seconds < 10 || seconds >= servesAt
+      ? sample(seconds, 'db-tcp', { connected: true }, { from: 'harness' })
+      : { ...sample(seconds, 'db-tcp', undefined, { from: 'harness' }), error: 'refused' },
+  )
+  const roles = statuses((node, seconds) => ({ holds: node === 'n1' ? seconds < 10 : seconds > takeoverAt }))
+  const view = viewOf([off('n1', 10, 40), roles, connections, more], {
+    size: 2,
+    bounds: { outageMs: 5000 },
+    doors: [{ name: 'db', evidence: hasCondition ? 'content' : 'connection' }],
+  })
+  const found = judgeScenario(view).find(({ check }) => check === commandsCanFail.name)
+  return found && `${found.verdict}: ${found.why}`
+}
+
+test('an endpoint that accepts connections without a primary does not pass a late failover', () => {
+  expect(verdictOnFailover({})).toMatch(
+    /^unknown: the outage was not measured: no node was primary .* db kept answering/,
+  )
+})
+
+test.each([
+  ['the failover is in time', { takeoverAt: 14 }],
+  ['it shows the outage', { servesAt: 25 }],
+  ['it has a condition', { hasCondition: true }],
+  ['a workload measures the outage', { more: write(11, 12, 'fail') }],
+  ['another fault delays the failover', { more: off('n2', 12, 20) }],
+])('an endpoint is trusted if %s', (_, given) => {
+  expect(verdictOnFailover(given)).toBeUndefined()
+})
+
 const writes = [1, 14, 16].flatMap(sent => write(sent, sent + 1, 'ok'))
 const listing = (...value: string[]): HistoryEvent[] => [
   { t: 70_000, type: 'op', id: 1, client: 'reader', node: 'clients', f: records.read, phase: 'ok', value },

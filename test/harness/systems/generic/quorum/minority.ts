@@ -26,7 +26,7 @@ interface Options {
   size?: number
   bounds?: LimitValues
   lacks?: string[]
-  doors?: { name: string; node: string }[]
+  doors?: RunEvent['target']['doors']
   nodes?: RunEvent['target']['nodes']
   quorumShrinks?: true
   voters?: 'witnesses'
