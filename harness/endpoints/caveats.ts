@@ -15,6 +15,7 @@ export interface EndpointCaveat {
 const wording = {
   'connection-only': ['only TCP connections are counted', 'add `send` and `expect`, or use a `command`'],
   'status-only': ['only the HTTP status is checked', 'add `expect`'],
+  // Only a stored run has such an endpoint.
   'any-reply': ['any reply counts as service', 'add `expect`'],
   'ping-only': [
     'a ping shows only that the address answers, not that a service works',

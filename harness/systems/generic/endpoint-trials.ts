@@ -9,6 +9,7 @@ import type { Sample } from '../../probes/samples.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { startClock } from '../../time/clock.ts'
 import { commandSampler, commandsOf, type EndpointCommand } from './command-endpoints.ts'
+import { evidenceAt } from './noted-endpoints.ts'
 import { probedEndpointsOf } from './probed-endpoints.ts'
 import { adviceOnCommand, adviceOnError, adviceOnStatus } from './endpoint-advice.ts'
 import type { GenericTarget } from './target.ts'
@@ -97,6 +98,8 @@ function trial(
     node,
     isShared: endpoint !== undefined && node === undefined,
     async whyClosed() {
+      if (endpoint && evidenceAt(endpoint) === 'reply')
+        return say('would take an error reply for service', 'Add `expect`, or `lookup` for DNS')
       const noLogin = via && !isClientPod(via) && (await jumpHostAt(via).ready().catch(messageOf))
       if (noLogin) return say(`cannot be probed: ${noLogin}`, undefined)
       const ask = (): Promise<Pick<Sample, 'value' | 'error'>> =>

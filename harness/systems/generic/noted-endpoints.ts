@@ -54,7 +54,7 @@ function noted(endpoint: Endpoint): NotedEndpoint {
   }
 }
 
-function evidenceAt({ http, exchange }: Endpoint): EndpointEvidence {
+export function evidenceAt({ http, exchange }: Endpoint): EndpointEvidence {
   if (http) return (http.expect ?? http.exact ?? http.server) === undefined ? 'status' : 'content'
   if (exchange?.over === 'ping') return 'ping'
   if (exchange) return (exchange.expectHex ?? exchange.exact ?? exchange.lookup) === undefined ? 'reply' : 'content'

@@ -17,9 +17,6 @@ const everyMs = { tcp: 100, request: requestEveryMs }
 /** Many clients have no timeout at all. The probe waits this much longer than the outage limit, in ms. */
 const timeoutMs = 60_000
 
-/** A DNS query for the root's name servers, without recursion: every DNS server replies, if only with REFUSED. */
-const dnsQueryHex = '4857000000010000000000000000020001'
-
 /** The endpoints that have a URL. Reads the secrets that they refer to. */
 export function probedEndpointsOf({
   doors: endpoints,
@@ -102,7 +99,7 @@ function exchangeOver(over: EndpointExchange['over'], { send, expect, lookup }: 
   if (lookup) return { ...common, lookup: { name: lookup, ...(typeof expect === 'string' ? { address: expect } : {}) } }
   return {
     ...common,
-    sendHex: send === undefined && over === 'udp' ? dnsQueryHex : hexOf(send ?? ''),
+    sendHex: hexOf(send ?? ''),
     ...(expect === undefined ? {} : { expectHex: hexOf(expect) }),
     ...(typeof expect === 'string' && { expectsText: true }),
   }

@@ -26,7 +26,7 @@ const triedName = `haywire-tried-${Date.now().toString(36)}`
 const asks: SetupQuestion<GenericTarget>[] = [
   {
     key: 'endpoints.service.url',
-    asks: 'Endpoint that clients connect to: an http or https URL, tcp://HOST:PORT, or udp://HOST:53',
+    asks: 'Endpoint that clients connect to: an http or https URL, or tcp://HOST:PORT',
     unless: ['endpoints'],
     tried: ({ target }) => served(target),
   },

@@ -151,6 +151,12 @@ describe('TCP', () => {
     ['greets as expected', socket => socket.write('220 ready'), 'expect: "220"', undefined],
     ['replies as expected', replying('+PONG\r\n'), ping, undefined],
     ['replies with an error', replying('-LOADING\r\n'), ping, 'answers without the expected content'],
+    [
+      'gets a request without a condition',
+      replying('-LOADING\r\n'),
+      'send: PING',
+      'would take an error reply for service. Add `expect`, or `lookup` for DNS',
+    ],
     ['closes without a reply', replying(''), ping, 'gives no answer: closed at once'],
   ])('a server that %s', async (_, behaviour, keys, why) => {
     await using server = await servePlain(behaviour)
