@@ -2,6 +2,7 @@
 import type { Access } from '../../access.ts'
 import { jumpHostAt } from '../../access/ssh/openssh/jump-host.ts'
 import { readReply } from '../../checks/analysis/answers.ts'
+import { listed } from '../../checks/analysis/format.ts'
 import type { Endpoint } from '../../endpoints/endpoint.ts'
 import type { Sampler, Recording } from '../../probes/client.ts'
 import { strictestAt } from '../../probes/endpoint-samplers.ts'
@@ -13,6 +14,7 @@ import { evidenceAt } from './noted-endpoints.ts'
 import { probedEndpointsOf } from './probed-endpoints.ts'
 import { adviceOnCommand, adviceOnError, adviceOnStatus } from './endpoint-advice.ts'
 import type { GenericTarget } from './target.ts'
+import { lacksShards } from './topology/shards.ts'
 import { isClientPod } from '../../probes/connect.ts'
 import { relayFailure, unlessRelayFailed } from '../../probes/endpoint-route.ts'
 import { runsInClientPod } from './client-command.ts'
@@ -23,6 +25,8 @@ export interface EndpointTrial {
   node: string | undefined
   /** all clients connect to it, so a load balancer may stand behind it */
   isShared: boolean
+  /** with `nodes: primary`, the trials of the single nodes */
+  anyOf?: EndpointTrial[]
   /** Undefined if it serves. Rejects if the client pod cannot tell. */
   whyClosed(): Promise<string | undefined>
 }
@@ -56,6 +60,25 @@ export function endpointTrials(target: GenericTarget, access?: Access): Endpoint
   ]
 }
 
+/**
+ * One problem for each endpoint with `nodes: primary` that a standby answers too, which would hide an outage. With
+ * several primaries, a node may answer as that of another service.
+ */
+export async function answeringStandbys(access: Access<GenericTarget>): Promise<string[]> {
+  const { target } = access
+  if (target.activeActive || target.services || lacksShards(target)) return []
+  const problems = endpointTrials(target, access).map(async ({ name, anyOf = [] }) => {
+    const whys = await Promise.all(anyOf.map(one => one.whyClosed()))
+    const serving = anyOf.flatMap(({ node }, index) => (whys[index] === undefined ? (node ?? []) : []))
+    if (serving.length < 2) return []
+    return (
+      `\`endpoints.${name}\` has \`nodes: primary\`, but ${listed(serving)} answer it, so a standby would hide an ` +
+      'outage. Choose a request or an `expect` that only the primary satisfies'
+    )
+  })
+  return (await Promise.all(problems)).flat()
+}
+
 /** A saved check replays a direct HTTP request from its response, and any other trial from its result. */
 function onTape({ http, via }: Pick<Endpoint, 'http' | 'via'>, one: EndpointTrial, node = one.node): EndpointTrial {
   if (http && !via) return one
@@ -75,6 +98,7 @@ function trialOfAny(name: string, trials: EndpointTrial[]): EndpointTrial {
     name,
     node: undefined,
     isShared: false,
+    anyOf: trials,
     async whyClosed() {
       const { promise: served, resolve } = Promise.withResolvers<undefined>()
       const asked = trials.map(async one => (await one.whyClosed()) ?? resolve(undefined))

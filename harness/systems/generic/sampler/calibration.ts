@@ -18,18 +18,20 @@ import { measureCommand, type Measurement } from './measure.ts'
 import { calibrationProbe, paceFor, pollRestMs, type Cost } from './pace.ts'
 import { endpointEveryMs, endpointIntervalFor } from './slowing.ts'
 import { endpointAmbiguities } from '../endpoint-ambiguity.ts'
+import { answeringStandbys } from '../endpoint-trials.ts'
 
 export async function calibrate(access: Access<GenericTarget>, signal: AbortSignal): Promise<Calibrated> {
   const { target } = access
-  const [status, endpoints, ambiguities] = await Promise.all([
+  const [status, endpoints, ambiguities, standbys] = await Promise.all([
     measureAll(access, statusCommandsOf(target), signal),
     measureAll(access, measuredEndpoints(target), signal),
     endpointAmbiguities(access, signal),
+    answeringStandbys(access),
   ])
   const others = await measureAll(access, featureCommandsOf(target, primaryIn(status, target)), signal)
   const measured = [...status, ...endpoints, ...others]
   return {
-    problems: [...problemsIn(measured), ...ambiguities, ...(await notInstalled(access, signal))],
+    problems: [...problemsIn(measured), ...ambiguities, ...standbys, ...(await notInstalled(access, signal))],
     samples: measured.map(one => ({
       probe: calibrationProbe,
       ...(one.node && { node: one.node }),

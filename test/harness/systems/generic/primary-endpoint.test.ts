@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { expect, onTestFinished, test } from 'vitest'
 import { samplersOf } from '../../../../harness/probes/endpoint-samplers.ts'
 import type { Sample } from '../../../../harness/probes/samples.ts'
+import { calibrate } from '../../../../harness/systems/generic/sampler/calibration.ts'
 import { diagnose } from '../../../../harness/systems/generic/diagnosis.ts'
 import { closedEndpoints, health } from '../../../../harness/systems/generic/health.ts'
 import { notedEndpoints } from '../../../../harness/systems/generic/noted-endpoints.ts'
@@ -64,6 +65,20 @@ test.for([
     'onNodes: { isPrimary: test $HAYWIRE_NODE = n2 }',
   )
   expect((await health(new MemoryCluster({ root: localShell, target }), untilEnd())).observed).toBe(observed)
+})
+
+test.for([
+  ['test $HAYWIRE_NODE = n2', []],
+  [
+    'test $HAYWIRE_NODE != w',
+    [
+      '`endpoints.kv` has `nodes: primary`, but n1 and n2 answer it, so a standby would hide an outage. ' +
+        'Choose a request or an `expect` that only the primary satisfies',
+    ],
+  ],
+] as const)('before the first fault, only the primary may answer `%s`', async ([command, problems]) => {
+  const target = trioWith(`endpoints: { kv: { command: ${command}, nodes: primary } }`)
+  expect((await calibrate(new MemoryCluster({ root: localShell, target }), untilEnd())).problems).toEqual(problems)
 })
 
 test.for([
