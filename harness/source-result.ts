@@ -88,6 +88,8 @@ export interface Output {
   lacksRows?: boolean
   /** the `Link` header of a response names a next one */
   hasNextPage?: true
+  /** a table of the page got further rows when it was scrolled to its end */
+  growsOnScroll?: true
   /** the server answered a page's request for data with an error, so missing content is its own fault */
   serverError?: boolean
   /** why the read does not count as a success: `exited 2`, `answered 503` */

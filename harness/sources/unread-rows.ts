@@ -28,6 +28,7 @@ export function whyUnread(source: Source, output: Output, said: Judgement, judgi
   if (isAction || isRole || !restsOnAllRows(said, reading)) return undefined
   const remedy = 'filter the list, or show all of it'
   if (output.hasNextPage) return `may have more rows, because its \`Link\` header names a next page: ${remedy}`
+  if (output.growsOnScroll) return `may have more rows, because a scroll to the end loads some: ${remedy}`
   const { tables, more = [] } = output.layout ?? signsInText(source, output.text)
   const isUnexplained = lineFilter({ ignore: source.ignore }, place)
   const matters = (table: Table | undefined): boolean =>

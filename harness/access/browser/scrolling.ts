@@ -22,6 +22,28 @@ export async function scroll(list: Part, y: number): Promise<void> {
     .catch(() => undefined)
 }
 
+/** Undefined if nothing had to scroll. Otherwise, disposing of the result scrolls back. */
+export async function bringIntoView(row: Part): Promise<AsyncDisposable | undefined> {
+  await using element = await elementOf(row).catch(() => null)
+  const back = await element
+    ?.evaluateHandle(async own => {
+      const tops = new Map<Element, number>()
+      for (let outer = own.parentElement; outer; outer = outer.parentElement) tops.set(outer, outer.scrollTop)
+      own.scrollIntoView({ behavior: 'instant' })
+      if (tops.entries().every(([outer, top]) => outer.scrollTop === top)) return undefined
+      await new Promise(done => requestAnimationFrame(done))
+      return tops
+    })
+    .catch(() => undefined)
+  if (!(await back?.evaluate(tops => tops !== undefined).catch(() => false))) return undefined
+  return {
+    [Symbol.asyncDispose]: async () =>
+      back
+        ?.evaluate(tops => tops?.forEach((top, outer) => outer.scrollTo({ top, behavior: 'instant' })))
+        .catch(() => undefined),
+  }
+}
+
 /** Where to scroll next, so that the views overlap. Undefined at the end. A list may grow as its rows are measured. */
 export function nextTop({ ref }: Part, { parts = [] }: Display, top: number): number | undefined {
   const { height = 0, viewHeight = 0 } = parts.find(part => part.ref === ref)?.scroll ?? {}

@@ -2,7 +2,7 @@
 import type { Display } from '../../access/browser/display/display.ts'
 import type { Part } from '../../access/browser/display/parts.ts'
 import { piecesIn } from '../../access/browser/display/pieces.ts'
-import { hasRoomForMore, nextTop, scroll } from '../../access/browser/scrolling.ts'
+import { bringIntoView, hasRoomForMore, nextTop, scroll } from '../../access/browser/scrolling.ts'
 import type { FoundTable } from '../../values/html/structure.ts'
 import type { Row } from '../../values/layout.ts'
 import { counterpartOf, merged, viewOf, type View } from './page-text.ts'
@@ -35,6 +35,18 @@ export async function scrolledViewOf(display: Display, look: () => Promise<Displ
       else table.doubt = 'is too long to scroll through: filter it, or set `timeout`'
   }
   return view
+}
+
+/** Whether one of these tables gets further rows when its last one comes into view, as an endless list does. */
+export async function growsOnScroll(tables: FoundTable[], view: View, look: () => Promise<Display>): Promise<boolean> {
+  for (const table of tables) {
+    const last = table.rowElements.at(-1)
+    const row = last && view.parts.get(last)
+    await using scrolled = row && (await bringIntoView(row))
+    const further = scrolled && counterpartOf(table, view, viewOf(await look()))
+    if (further && (further.isLoading || further.rows.length > table.rows.length)) return true
+  }
+  return false
 }
 
 /** How far its content reaches. Unlike its text, that stays the same if a value changes in place. */

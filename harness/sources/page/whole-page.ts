@@ -7,7 +7,7 @@ import type { FoundTable } from '../../values/html/structure.ts'
 import type { Output } from '../output.ts'
 import { addFurtherPages, isOperable, PagesUnread, type Browsing } from './further-pages.ts'
 import { viewOf, type View } from './page-text.ts'
-import { scrolledViewOf } from './scrolled-text.ts'
+import { growsOnScroll, scrolledViewOf } from './scrolled-text.ts'
 import { moreRowsIn } from '../../values/html/more-rows.ts'
 import { isJudged, isLeftOut, needsAllRows, type RowReading } from '../unread-rows.ts'
 
@@ -53,7 +53,9 @@ export async function wholeOutputOf(display: Display, reading: Reading): Promise
   const incomplete = view.output.incomplete ?? (problem && `showed a table that ${problem}`)
   const more = moreRowsIn(view.structure, reading.page.url(), pagings)
   const layout = { ...layoutOf(view.structure, unread, turned), ...more }
-  return { ...view.output, layout, ...(incomplete && { incomplete, lacksRows: true }) }
+  const unpaged = needsAllRows(reading) ? tables.filter(table => !turned.has(table) && matters(table)) : []
+  const growing = (await growsOnScroll(unpaged, view, reading.look)) && { growsOnScroll: true as const }
+  return { ...view.output, layout, ...growing, ...(incomplete && { incomplete, lacksRows: true }) }
 }
 
 function isNeeded(table: FoundTable, view: View, reading: Reading): boolean {

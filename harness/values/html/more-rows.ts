@@ -29,7 +29,14 @@ export function moreRowsIn(structure: Structure, url: string, turned: Paging[] =
     }),
     ...structure.links.filter(link => /[?&][^=&]+=2(?:$|[&#])/.test(link.attributes.href ?? '') && staysHere(link)),
   ]
-  const more = [...besideTables, ...(turned.length > 0 ? [] : loose.map(node => ({ sign: nameOf(node) })))]
+  const collapsed = structure.tables.flatMap(({ rowElements }, table) =>
+    rowElements.some(isCollapsed) ? { sign: 'aria-expanded=false', table } : [],
+  )
+  const more = [
+    ...besideTables,
+    ...collapsed,
+    ...(turned.length > 0 ? [] : loose.map(node => ({ sign: nameOf(node) }))),
+  ]
   return more.length > 0 ? { more } : {}
 }
 
@@ -43,6 +50,14 @@ function controlsAfter({ element, following, notes, rowElements, columns }: Foun
   return allIn([...spanning, ...following.flat(), ...(notes?.below.flat() ?? [])]).filter(
     node => isButton(node) && !around(node).some(outer => outer.isDisabled || isOtherForm(outer)),
   )
+}
+
+/** A tree marks the row, or a button beside its name. A button in a column of its own only shows the row's details. */
+function isCollapsed(row: Shown): boolean {
+  const hides = ({ attributes }: Shown): boolean =>
+    attributes['aria-expanded'] === 'false' && !attributes['aria-haspopup']
+  const name = row.children.filter(cell => textIn([cell], hides) !== '').slice(0, 1)
+  return row.role === 'row' && [row, ...allIn(name).filter(isButton)].some(hides)
 }
 
 function nameOf(node: Shown): string {

@@ -14,7 +14,7 @@ const [absent, noneOf] = ['absent: critical', 'cell: { column: Severity }, noneO
 
 async function answersAt(body: string, checks: string[], headers = {}): Promise<(boolean | null)[]> {
   const server = createServer((_, response) => response.writeHead(200, headers).end(body))
-  const output = await readUrl({ url: `http://127.0.0.1:${await portOf(server)}/alarms` }, {}, [])
+  const output = await readUrl({ url: `http://127.0.0.1:${await portOf(server)}/alarms` }, {}, { nodes: [] })
   return checks.map(keys => judged(keys, output).answer)
 }
 
@@ -30,6 +30,15 @@ test.for([
 ])('%s after a table proves no absence, but a wrong row still fails', async after => {
   const checks = [absent, noneOf, 'absent: minor']
   expect(await answersAt(table + after, checks, html)).toEqual([null, null, false])
+})
+
+test.for([
+  ['<tr aria-expanded=false><td>a9', null],
+  ['<tr><td><button aria-expanded=false>+</button>a9', null],
+  ['<tr aria-expanded=true><td>a9', true],
+  ['<tr><td>a9<button aria-expanded=false aria-haspopup=menu>Actions</button>', true],
+] as const)('with the row %s, the answer about all rows is %s', async ([row, answer]) => {
+  expect(await answersAt(table.replace('<tr><td>a9', row), [absent, noneOf], html)).toEqual([answer, answer])
 })
 
 test('a named row is still read, but one that is missing may be among the others', async () => {
@@ -91,5 +100,16 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     expect(verdictOf(result)).toMatch(/^unknown: may have more rows/)
     expect(judged(noneOf, result.output).answer).toBeNull()
     expect(result.asked).toEqual(['/alarms'])
+  })
+
+  test.for([
+    [
+      `document.querySelector('table').insertRow().innerHTML = '<td>b1<td>critical'`,
+      /^unknown: .* a scroll to the end/,
+    ],
+    ['', /^yes/],
+  ] as const)('a long table that does %j at the end of a scroll', async ([script, verdict]) => {
+    const page = `<style>td { height: 900px }</style>${table}<script>onscroll = () => { ${script} }</script>`
+    expect(verdictOf(await siteReader(browser)({ '/alarms': page }, { absent: 'critical' }))).toMatch(verdict)
   })
 })
