@@ -10,13 +10,18 @@ import { checksOn } from './capabilities.ts'
 
 /** Throws ExitError 2 with the edit. */
 export function requireOutageLimits(target: Target, scenarios: Scenario[]): void {
+  const why = whyUnlimited(target, scenarios)
+  if (why !== undefined) throw new ExitError(exitCodes.usage, why)
+}
+
+/** The refusal, with the edit. */
+export function whyUnlimited(target: Target, scenarios: Scenario[]): string | undefined {
   const ids = scenarios.filter(one => lacksLimit(target, one)).map(({ id }) => displayId('scenario', id))
-  if (ids.length === 0) return
-  throw new ExitError(
-    exitCodes.usage,
+  if (ids.length === 0) return undefined
+  return (
     `no limit is set for an outage of ${target.name} in ${sayFirst(ids)}.\n` +
-      'Add the longest outage that your users can accept to the target file or the test plan:\n' +
-      `  limits: { outage: ${systemOf(target).setup.usualOutage} }`,
+    'Add the longest outage that your users can accept to the target file or the test plan:\n' +
+    `  limits: { outage: ${systemOf(target).setup.usualOutage} }`
   )
 }
 

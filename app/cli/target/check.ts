@@ -2,11 +2,12 @@
 import { Command, Option } from 'commander'
 import { KeptBrowser, logOutOnInterrupt } from '../../../harness/access/browser/browser.ts'
 import { count } from '../../../reports/say.ts'
-import { requireKnownLimits } from '../../catalogue/catalogue.ts'
+import { requireKnownLimits, type CatalogueEntry } from '../../catalogue/catalogue.ts'
 import { writeWhole } from '../../../harness/host/write-whole.ts'
 import { withFullPowerControl } from '../../catalogue/capabilities.ts'
 import { chooseFor } from '../../catalogue/choose.ts'
 import { withDefaultBlastRadius } from '../../catalogue/consent.ts'
+import { whyUnlimited } from '../../catalogue/outage-limits.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { requireServices } from '../../targets/compose/require-services.ts'
 import { attach, type AttachOptions } from '../../targets/containers/attach.ts'
@@ -18,7 +19,7 @@ import { onEach, withPrograms } from '../../targets/inspect-as-root.ts'
 import { readAll, uncheckedBy, type ReadingFound, type ReadOptions } from '../../scenario/readings.ts'
 import { additionsTo, reachOf, type Addition, type RunnableScenarios } from '../../catalogue/would-add.ts'
 import { accessTo, replacedIn, systemOf } from '../../../harness/systems/index.ts'
-import type { Target } from '../../../harness/target/target.ts'
+import { dataNodesOf, type Target } from '../../../harness/target/target.ts'
 import { describeAccepted, proposalsFor, writeAccepted, type Accepted } from './accept.ts'
 import { describeRepairs } from './unreadable.ts'
 import { askAt } from './ask.ts'
@@ -157,21 +158,31 @@ async function testTarget(
   const reach = await reachOf(working, scenarios)
   const wouldAdd = await additionsTo(working, scenarios, programsOn(findings))
   print(`\n${describeReach(reach, wouldAdd, first)}`)
+  const edits = editsBeforeRun(working, scenarios)
+  for (const edit of edits) print(`\n${edit}`)
   if (json) {
     const works = broken.length === 0
     const result = { target: target.name, works, findings, readings, ...accepted, ...reachNow(reach, first), wouldAdd }
-    process.stdout.write(`${withControlsEscaped(jsonText({ ...result, ...(untested.length > 0 && { untested }) }))}\n`)
+    const more = { ...(untested.length > 0 && { untested }), ...(edits.length > 0 && { edits }) }
+    process.stdout.write(`${withControlsEscaped(jsonText({ ...result, ...more }))}\n`)
   }
   requireRecorded(findings, readings)
   if (broken.length > 0) throw new ExitError(exitCodes.unfit, sayNotReady(broken, file))
   const differing = readings.filter(({ differs, unreadable }) => differs ?? unreadable).length
   const passed = `${count(findings.length, 'test')} of ${file} passed`
   const doubt = differing > 0 ? `, ${count(differing, 'reading')} differed` : ''
-  print(
-    reach.runs.length > 0
-      ? `\nREADY: ${passed}${doubt}, and ${count(reach.runs.length, 'scenario')} can run`
-      : `\nINCOMPLETE: ${passed}${doubt}, but no built-in scenario can run with these keys`,
-  )
+  if (edits.length > 0) print(`\nINCOMPLETE: ${passed}${doubt}, but a run needs the keys above`)
+  else if (reach.runs.length === 0)
+    print(`\nINCOMPLETE: ${passed}${doubt}, but no built-in scenario can run with these keys`)
+  else print(`\nREADY: ${passed}${doubt}, and ${count(reach.runs.length, 'scenario')} can run`)
+}
+
+/** Without these, a run does not start, or leaves out the faults of every data node. */
+function editsBeforeRun(target: Target, scenarios: CatalogueEntry[]): string[] {
+  const { nodeHealth } = systemOf(target)
+  const [lacking] = dataNodesOf(target.nodes).flatMap(({ name }) => nodeHealth?.lacks(target, name) ?? [])
+  const unseen = lacking && `Haywire breaks a node only if it can see that node return. Add ${lacking}.`
+  return [unseen, whyUnlimited(target, scenarios)].filter(edit => edit !== undefined)
 }
 
 /** An ephemeral container cannot be removed from a pod, so even a check needs consent. */

@@ -86,6 +86,15 @@ test('a replay prints the same without the cluster and its secrets, which the fi
   expect(contacts()).toBe(before)
 })
 
+test('a check names the keys without which a run is refused, and is ready with them', async () => {
+  const { write } = await startLab()
+  const power = { driver: 'commands', status: 'echo running', on: 'true', off: 'true' }
+  const lacking = await check(write({ power }))
+  expect(lacking.stdout).toMatch(/Add `onNodes.healthCheck`.*limits: \{ outage: 60s \}\n\nINCOMPLETE: /s)
+  const onNodes = { isPrimary: role, healthCheck: { ...role, equals: undefined, oneOf: ['active', 'standby'] } }
+  expect((await check(write({ power, onNodes, limits: { outage: '60s' } }))).stdout).toMatch(/\nREADY: /)
+})
+
 test('values that no source selects are not saved', async () => {
   const { saved, write } = await startLab()
   await check(write(), '--save', saved)
