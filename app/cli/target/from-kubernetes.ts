@@ -1,6 +1,6 @@
 // `haywire target new --context`: writes a target file from the pods' specs. It adds nothing to the cluster.
-import { writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { writeWhole } from '../../../harness/host/write-whole.ts'
 import { mayBeMember } from '../../../harness/kubernetes/membership.ts'
 import type { Pod } from '../../../harness/kubernetes/objects.ts'
 import { kubernetesSchema } from '../../../harness/systems/generic/pod-schema.ts'
@@ -59,7 +59,7 @@ export async function newFromKubernetes(
   const keys = shortYaml({ name, ...softwareKeys(answers, 'generic', path), kubernetes, ...own })
   const text = `# See docs/clusters/kubernetes.md, and docs/reference/target-file.md for each key.\n${keys}`
   for (const line of footprintOf(await surveyed(readTargetText(Buffer.from(text), path)))) say(line)
-  writeFileSync(path, schemaComment(path) + text)
+  writeWhole(path, schemaComment(path) + text)
   say(`\nwritten  ${resolve(path)}`)
   for (const line of missingKeysOf(answers)) say(line)
   say(

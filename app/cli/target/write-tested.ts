@@ -1,7 +1,7 @@
 // The end of `target new`: tests the target, and writes its file.
-import { writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseDocument } from 'yaml'
+import { writeWhole } from '../../../harness/host/write-whole.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { schemaComment } from '../../targets/schema-comment.ts'
@@ -29,7 +29,7 @@ export async function writeTested(
     asker?.confirm.bind(asker),
   )
   const broken = findings.filter(({ works }) => !works)
-  writeFileSync(path, schemaComment(path) + (trusted ? withTrusted(parseDocument(text), trusted) : text))
+  writeWhole(path, schemaComment(path) + (trusted ? withTrusted(parseDocument(text), trusted) : text))
   const check = `${haywireCommand()} target check ${path}`
   if (broken.length > 0) {
     say([`\ndraft    ${resolve(path)}`, ...notes].join('\n'))

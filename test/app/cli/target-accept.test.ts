@@ -1,5 +1,6 @@
 // A healthy cluster that calls things otherwise, or does not show all, is asked first: what differs is told, and its file
 // can say so.
+import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,6 +11,7 @@ import { readAll, uncheckedBy } from '../../../app/scenario/readings.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import { wordingOf } from '../../../harness/systems/contract/labels.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
+import { temporaryFolder } from '../../reports/literal.ts'
 
 const words = {
   message: { is: 'Message', source: 'the guide' },
@@ -93,4 +95,14 @@ test('whoever needs what cannot be read is told why', async () => {
     'the event-log cannot be read on this target: no Message',
   )
   expect(lackingFor(target, { needs: ['alarm-list'] })).toBeUndefined()
+})
+
+test('if the additions find no room on the disk, the file stays as it was', () => {
+  const file = join(temporaryFolder(), 'lab.yaml')
+  writeFileSync(file, 'name: lab\n')
+  const module = join(import.meta.dirname, '../../../app/cli/target/accept.ts')
+  const code = `(await import('${module}')).writeAccepted('${file}', { words: { a: 'x'.repeat(9999) } })`
+  const limited = ['-c', 'ulimit -f 1; exec "$@"', 'sh', process.execPath, '-e', code]
+  expect(spawnSync('sh', limited, { encoding: 'utf8' }).stderr).toContain('EFBIG')
+  expect(readFileSync(file, 'utf8')).toBe('name: lab\n')
 })
