@@ -18,6 +18,8 @@ export async function inspectOfferingTrust(
   options: Required<InspectOptions>,
   confirm: Confirm | undefined,
 ): Promise<Inspected> {
+  // What was refused before, such as an address that the user has since corrected, is not part of this target.
+  takeStrangers()
   const findings = await inspectTarget(target, options)
   const strangers = takeStrangers()
   if (strangers.length === 0 || findings.every(({ works }) => works)) return { findings }

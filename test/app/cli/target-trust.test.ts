@@ -2,8 +2,14 @@
 import { expect, test } from 'vitest'
 import { parseDocument } from 'yaml'
 import { inspectOfferingTrust, withTrusted } from '../../../app/cli/target/trust.ts'
+import { trusting } from '../../../harness/access/http/trust.ts'
 import { pinned, serve } from '../../harness/probes/misbehaving-server.ts'
 import { consoleOf, startAppliance, targetWith } from '../../harness/systems/generic/appliances/appliance.ts'
+
+/** As an earlier question of `target new` may have done. */
+function refuseAnotherServer(): void {
+  trusting({ host: '127.0.0.9', port: 443 })({ getPeerCertificate: () => ({ fingerprint256: 'AA' }) } as never)
+}
 
 test.for([
   { answer: undefined, isAsked: false, isReached: false },
@@ -22,6 +28,7 @@ test.for([
     endpoints: { web: { url } },
     checks: { sync: { url, expect: 'in sync' } },
   })
+  refuseAnotherServer()
   const [said, asked]: [string[], string[]] = [[], []]
   const confirm = async (question: string): Promise<boolean> => asked.push(question) > 0 && answer === true
   const { findings, trusted } = await inspectOfferingTrust(
