@@ -116,6 +116,8 @@ export type { NotedEndpoint }
 export interface HttpAnswer {
   status: number
   server: string | null
+  /** the path that redirects led to, or the URL of one that was not followed */
+  redirect?: string
   /** the status counts as good because the endpoint's `serves` lists it */
   serves?: true
   /** why it is a failure despite its status; completes "answers …": `200 without the expected text` */

@@ -3,9 +3,6 @@ import { isServed, type HttpAnswer } from '../endpoints/endpoint.ts'
 import { HistoryTail } from '../history/tail.ts'
 import type { Emit, Sample } from './samples.ts'
 
-/** `redirect` is the path that redirects led to, or the URL of one that was not followed. */
-type Answer = HttpAnswer & { redirect?: string }
-
 /** Five seconds of requests. Earlier answers may come from a cluster that was still starting. */
 const answersKept = 10
 
@@ -13,7 +10,7 @@ export class UsualAnswers {
   /** until the first step or fault of the run has been read */
   #tail: HistoryTail | undefined
   /** by endpoint, and then by probe and node. All nodes count for each, because their roles change */
-  readonly #answers = new Map<string, Map<string, Answer[]>>()
+  readonly #answers = new Map<string, Map<string, HttpAnswer[]>>()
 
   constructor(historyPath: string, signal: AbortSignal) {
     this.#tail = new HistoryTail(historyPath, { types: ['step', 'fault'] })
@@ -27,7 +24,7 @@ export class UsualAnswers {
 
   #judged(sample: Sample): Sample {
     const [, endpoint] = /^(.+)-(?:https?|kept)$/.exec(sample.probe) ?? []
-    const answer = sample.value as Answer | undefined
+    const answer = sample.value as HttpAnswer | undefined
     if (endpoint === undefined || answer?.status === undefined || !isServed(answer)) return sample
     if (this.#tail?.read().some(event => event.type === 'fault' || (event.type === 'step' && event.phase === 'begin')))
       this.#stopLearning()
@@ -49,7 +46,7 @@ export class UsualAnswers {
   }
 }
 
-function isAmong(usual: Answer[], answer: Answer): boolean {
+function isAmong(usual: HttpAnswer[], answer: HttpAnswer): boolean {
   const alike = usual.filter(({ status }) => status === answer.status)
   // `acceptStatus` allows a change. But a redirect that it allows must still lead where such redirects did.
   if (answer.serves && (alike.length === 0 || answer.status < 300 || answer.status >= 400)) return true
@@ -60,10 +57,10 @@ function isAmong(usual: Answer[], answer: Answer): boolean {
 }
 
 /** The parts of the redirect's path. Another server's name is left out, as it may be that of the current primary. */
-function pageOf({ redirect }: Answer): string[] {
+function pageOf({ redirect }: HttpAnswer): string[] {
   return redirect?.replace(/^\w+:\/\/[^/]*/, 'elsewhere').split('/') ?? []
 }
 
-function described({ status, redirect }: Answer): string {
+function described({ status, redirect }: HttpAnswer): string {
   return redirect === undefined ? `${status}` : `${status} with a redirect to ${redirect}`
 }
