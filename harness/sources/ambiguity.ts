@@ -1,4 +1,5 @@
 // Finds out whether a text match may hold on the wrong value, and offers the exact read to write instead.
+import { beforeLogMessage } from '../access/console/log-lines.ts'
 import type { Output } from '../source-result.ts'
 import { alternatives, hasWords, inOneLine, spacedPattern } from '../text/words.ts'
 import { sayValues, type Comparing } from '../values/compare.ts'
@@ -45,7 +46,7 @@ export function ambiguityIn(
   const searched = expect.filter(one => !isPlaced(filledIn(one, place)) && !one.includes('HAYWIRE_UNIQUE'))
   if (searched.length === 0) return undefined
   const isSecret = secretsIn(output)
-  const all = offersIn(output)
+  const all = offersIn(output).filter(offer => !isLogMessage(offer))
   const judged = all.filter(({ value }) => value.lines?.some(isKept) ?? true)
   const text = output.text.split('\n').filter(isKept).join('\n')
   for (const written of searched) {
@@ -67,6 +68,11 @@ export function ambiguityIn(
       : `${said}. Replace \`expect\` with one of the exact reads that \`haywire try\` lists`
   }
   return undefined
+}
+
+/** A log message is prose, although its time stamp looks like a label. */
+function isLogMessage({ value: { label, lines = [] } }: Offer): boolean {
+  return lines.some(line => line.startsWith(label) && beforeLogMessage(line) === '')
 }
 
 /** The rest of a value may change by itself if it has a number, as `active since 12:00` does. */
