@@ -32,8 +32,8 @@ test('a case that is repeated gets new test data, and so does the case that chec
 })
 
 test('what --strict refuses in one run stays refused', async () => {
-  const plan = planWith(caseOf(1, '{ fault: stop, on: primary }'), caseOf(2, listed('expect: Items')))
-  const outcome = await runPlan(plan, [{ cases: ['1'] }, {}], { strict: true })
+  const plan = planWith('id: 1, scenario: any/primary-graceful-stop', caseOf(2, listed('expect: Items')))
+  const outcome = await runPlan(plan, [{ cases: ['1'] }, {}], { strict: true, client: 'none' })
   expect(outcome).toMatchObject({ exitCode: 4, results: { 1: 'pass', 2: 'pass' } })
   expect(outcome.console).toContain('--strict requires that nothing is skipped')
 })

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Session } from '../../../app/scenario/session.ts'
 import { keepStartLogs } from '../../../app/scenario/start-logs.ts'
+import { noMasks } from '../../../harness/history/masks.ts'
 import { systemOf } from '../../../harness/systems/index.ts'
 import { trioWith } from '../../harness/systems/generic/trio.ts'
 import { localShell } from '../../local-shell.ts'
@@ -21,7 +22,13 @@ test("each node's log files are kept, and their passwords are masked", async () 
   )
   const access = new MemoryCluster({ root: localShell, target })
   const context = { target, runDir } as unknown as Session['context']
-  await keepStartLogs({ context, system: systemOf(target), access, interrupted: untilEnd() })
+  await keepStartLogs({
+    context,
+    system: systemOf(target),
+    access,
+    history: { masks: noMasks },
+    interrupted: untilEnd(),
+  })
   expect(readdirSync(join(runDir, 'node-logs'))).toEqual(['n1.log', 'n2.log', 'w.log'])
   expect(readFileSync(join(runDir, 'node-logs/n1.log'), 'utf8')).toBe(
     `== ${runDir}/db 1.txt\ncannot reach postgres://app:…@db\n\n`,

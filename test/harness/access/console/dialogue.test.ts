@@ -194,7 +194,10 @@ describe('prompts', () => {
   ])('%j may become %j', async ([prompt, next, console]) => {
     const commands = { mode: [{ prompt: next }], go: ['Seats: 50\n'] }
     const device = deviceWith({ prompt, commands, console: { prompt: '>', ...console } })
-    expect(await device.read({ command: 'mode\ngo', expect: ['Seats'] })).toEqual({ answer: true, text: 'Seats: 50' })
+    expect(await device.read({ command: 'mode\ngo', expect: ['Seats: 50'] })).toEqual({
+      answer: true,
+      text: 'Seats: 50',
+    })
   })
 
   test.for(['fw 50%', 'fw ####', 'fw ->', 'fw [OK]', '#', 'fw port #'])(

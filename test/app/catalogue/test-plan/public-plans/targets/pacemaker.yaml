@@ -9,4 +9,5 @@ onNodes:
   start: pcs cluster start
 guarantees: [no-primary-without-quorum]
 capabilities: { nft: true }
+blastRadius: full-outage
 limits: { outage: 2min }
