@@ -1,8 +1,9 @@
 // The rule for a user's undo, of a step and of a fault: it runs only if its proof has changed since the action.
 import { expectsText, type SourceResult } from '../source.ts'
-import { selected } from '../sources/conditions.ts'
-import { filledIn } from '../sources/placeholders.ts'
 import type { Source } from '../target/keys/source.ts'
+import { displayed } from '../text/displayed-text.ts'
+import { keepsLine } from '../text/line-filter.ts'
+import { withVariables } from '../text/variables.ts'
 import { hasWords } from '../text/words.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { holdsFor } from '../values/compare.ts'
@@ -89,8 +90,8 @@ const needsExactRead =
 function hidesState(proof: Source, { output }: SourceResult, variables: Record<string, string>): boolean {
   const { expect, extract, absent = [] } = proof
   if ((expect ?? extract) === undefined || isNotFound(output)) return false
-  const found = selected(output.text, proof, { place: { variables } })
-  return found.trim() !== '' && !absent.some(words => hasWords(found, filledIn(words, { variables })))
+  const found = displayed(output.text).split('\n').filter(keepsLine(proof, variables)).join('\n')
+  return found.trim() !== '' && !absent.some(words => hasWords(found, withVariables(words, variables)))
 }
 
 function isNotFound(output: SourceResult['output'] | undefined): boolean {

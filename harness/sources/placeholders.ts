@@ -3,9 +3,8 @@ import { addressOf, hostOf, type TargetNode } from '../target/target.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
 import { withVariables, type Written } from '../text/variables.ts'
 import { eachNode, namesItsNode } from '../endpoints/addresses.ts'
-import { escapedAddress } from '../text/address-pattern.ts'
 import { bracketed } from '../text/ip-address.ts'
-import { UserPattern } from '../text/user-pattern.ts'
+import { keepsLine } from '../text/line-filter.ts'
 
 /** Where and when a source is read. */
 export interface Place {
@@ -30,13 +29,8 @@ export function filledIn(text: string, place: Place, written?: Written): string 
 }
 
 /** Whether `only` and `ignore` keep a line. */
-export function lineFilter(
-  { only = '', ignore = [] }: Pick<NamedCheck, 'only' | 'ignore'>,
-  place: Place,
-): (line: string) => boolean {
-  const expression = (pattern: string): RegExp => new UserPattern(filledIn(pattern, place, escapedAddress))
-  const [kept, ignored] = [expression(only), ignore.map(expression)]
-  return line => kept.test(line) && !ignored.some(pattern => pattern.test(line))
+export function lineFilter(check: Pick<NamedCheck, 'only' | 'ignore'>, place: Place): (line: string) => boolean {
+  return keepsLine(check, variablesAt(place))
 }
 
 /** `remembered` encodes the remembered values. Without it, the URL is only fit to be shown. */
