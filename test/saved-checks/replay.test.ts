@@ -17,6 +17,8 @@ test.for(names)('%s', { timeout: 120_000 }, async name => {
   const [results = '', ...advice] = read.split(/\n\n(?=\S)/)
   const lines = [
     results
+      // A digest differs in each process.
+      .replaceAll(/(?<=the digest )\w+/g, 'DIGEST')
       .split(/\n(?=\S)/)
       .toSorted()
       .join('\n'),
