@@ -131,6 +131,9 @@ export const outputs: Outputs[] = [
   ],
   [/All links up/, 'All links up', ['All', 'Not all']],
   [/field Seats/, 'Seats: 50\nExpires: 2099-12-31', ['50', '5']],
+  [/\$.role oneOf ACTIVE/, '{"role":"STANDBY","peer":"ACTIVE"}', ['"STANDBY', '"OFFLINE']],
+  [/Get-Service/, 'Running', ['Running', 'Stopped']],
+  [/cli-prefer-vip/, constraints, ['fence-db-1-elsewhere', 'cli-prefer-vip']],
   [/\$.role/, '{"role":"ACTIVE","peer":"STANDBY"}', ['"ACTIVE","peer":"STANDBY', '"STANDBY","peer":"ACTIVE']],
   [/\$.results/, '{"results":[{"id":1}]}', ['{"id":1}', '']],
   [

@@ -9,7 +9,11 @@ import { socketFolder } from '../../../harness/host/socket-folder.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 import { simulateTime } from '../../until-end.ts'
 
-const run = { run: 'one', runDir: '', target: { name: 'lab', nodes: [{ name: 'a', root: {} }] } } as never
+const run = {
+  run: 'one',
+  runDir: '',
+  target: { name: 'lab', nodes: [{ name: 'a', addresses: {}, root: {} }] },
+} as never
 const never = new Promise(() => undefined)
 
 afterEach(() => void vi.unstubAllEnvs().restoreAllMocks())
