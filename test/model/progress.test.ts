@@ -9,10 +9,11 @@ import { targetOf } from './rig/target.ts'
 import { simulate } from './simulate.ts'
 
 const scenarios = ['any/primary-power-loss', 'any/standby-power-loss']
-const target = { ...targetOf(plainCase('')), twin: true }
+const limits = { outage: 30_000 }
+const target = { ...targetOf(plainCase('', { limits })), twin: true }
 const usual = usualTimesOf(target)
 const timing = { ...plainTiming, failoverMs: usual.failover, rejoinMs: usual.boot - plainTiming.bootMs }
-const { events } = await simulate(plainCase('', { scenarios, timing }))
+const { events } = await simulate(plainCase('', { scenarios, timing, limits }))
 
 test('a cluster with the usual times ends within the estimate, and not much sooner', async () => {
   const ends = events.flatMap(event => (event.type === 'scenario' && event.phase === 'end' ? event.t : []))

@@ -51,6 +51,7 @@ const commands: Record<string, Command> = {
   switchover: action(({ world, env }) => world.cluster.switchover(env.HAYWIRE_CANDIDATE ?? '')),
   impair: action(({ world, node }) => world.cluster.impose(node, 'impaired')),
   impaired: ({ world, node }) => status(world.cluster.has(node, 'impaired'), world),
+  repaired: ({ world, node }) => status(!world.cluster.has(node, 'impaired'), world),
   repair: action(({ world, node }) => world.cluster.lift(node, 'impaired')),
   request: ({ world, node }) => replied(world.cluster.request(node || undefined)),
   write,

@@ -57,6 +57,7 @@ export function targetOf({ topology, endpoints, limits, client, ...given }: Case
         do: { clientCommand: 'model-impair' },
         prove: { clientCommand: 'model-impaired' },
         undo: { clientCommand: 'model-repair' },
+        proveUndone: { clientCommand: 'model-repaired' },
       },
       ...(!activeActive && { switchover: { do: { clientCommand: 'model-switchover $HAYWIRE_CANDIDATE' } } }),
     },
