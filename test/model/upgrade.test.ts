@@ -12,3 +12,9 @@ test.for<[Case['defect'], string[]]>([
   expect(results[0]?.checks.flatMap(({ name, outcome }) => (outcome === 'fail' ? name : []))).toEqual(expected)
   expect(verdict).toBe(defect ? 'fail' : 'pass')
 })
+
+test('an upgraded node of an active-active cluster may restart once more to rejoin', async () => {
+  const plain = plainCase('any/upgrade', { topology: 'active-active' })
+  const noise = { ...plain.noise, restartsToRejoin: true }
+  expect((await simulate({ ...plain, noise, timing: { ...plain.timing, rejoinMs: 500 } })).verdict).toBe('pass')
+})
