@@ -63,8 +63,10 @@ export class OwnUpgrades implements Upgrades {
     story.stage('observe')
     // In an active-active cluster each node that is named must serve, but this one has until it must be healthy.
     const isSpared = 'activeActive' in cluster.target && cluster.target.activeActive && cluster.dataNodes.length > 1
+    // No role has to move there, so the upgrade ends with its command, and excuses no later outage of another node.
+    if (isSpared) await lease.heal()
     await this.#driver.expectServed(cluster.nodes.filter(({ name }) => !isSpared || name !== node.name))
-    await lease.heal()
+    if (!isSpared) await lease.heal()
     await this.#driver.expectHealthy()
     const { former } = lease.fault.parameters as typeof another.parameters
     await story.expect(message('step.version', 'the version of {node}', { node }), {
