@@ -18,7 +18,7 @@ const { signal } = stop
 const samples = new SampleWriter(context.historyPath, masksOf(context.target))
 
 parentPort?.once('message', () => stop.abort(new Error('the probes are being stopped')))
-const emit = new UsualAnswers(context.historyPath, signal).judging(samples.emit)
+const emit = new UsualAnswers(context, signal).judging(samples.emit)
 const samplers = endpoints.flatMap(endpoint => requestSamplersOf(endpoint, { clock, emit }, signal))
 await Promise.all(samplers.map(sampler => runSampler(sampler, { clock, signal })))
 await samples.flush()

@@ -52,7 +52,7 @@ const watching = watchFromHere({
   doors: [...whole, ...split.map(({ http: _, ...connections }) => connections)],
   crowd,
   nodeStalls: () => ({ ...nodeStalls(), ...clientStalls() }),
-  usual: new UsualAnswers(context.historyPath, stop.signal),
+  usual: new UsualAnswers(context, stop.signal),
   clock: clockOf(context),
   emit: samples.emit,
   signal: stop.signal,

@@ -23,7 +23,7 @@ browser.takesPictures = false
 const access = accessTo(target, browser)
 const probes = system.watch(target)
 
-const usual = new UsualAnswers(context.historyPath, stop.signal)
+const usual = new UsualAnswers(context, stop.signal)
 watchFromClient(access, system.doors(target), { ...sampling, emit: usual.judging(samples.emit) })
 for (const probe of probes) probe.start({ access, browser, looking: sampling, context })
 

@@ -1,6 +1,7 @@
 // An HTTP endpoint serves only if it answers as it did on the healthy cluster: with that status, from that page.
 import { isServed, type HttpAnswer } from '../endpoints/endpoint.ts'
 import { HistoryTail } from '../history/tail.ts'
+import { hostOf, type Target } from '../target/target.ts'
 import type { Emit, Sample } from './samples.ts'
 
 /** Five seconds of requests. Earlier answers may come from a cluster that was still starting. */
@@ -11,8 +12,10 @@ export class UsualAnswers {
   #tail: HistoryTail | undefined
   /** by endpoint, and then by probe and node. All nodes count for each, because their roles change */
   readonly #answers = new Map<string, Map<string, HttpAnswer[]>>()
+  readonly #nodeNames: (string | undefined)[]
 
-  constructor(historyPath: string, signal: AbortSignal) {
+  constructor({ historyPath, target }: { historyPath: string; target: Pick<Target, 'nodes'> }, signal: AbortSignal) {
+    this.#nodeNames = target.nodes.flatMap(node => [node.name, hostOf(node), ...Object.values(node.addresses)])
     this.#tail = new HistoryTail(historyPath, { types: ['step', 'fault'] })
     signal.addEventListener('abort', () => this.#stopLearning(), { once: true })
   }
@@ -35,7 +38,7 @@ export class UsualAnswers {
       return sample
     }
     const usual = [...known.values()].flat()
-    if (isAmong(usual, answer)) return sample
+    if (isAmong(usual, answer, one => pageOf(one, this.#nodeNames))) return sample
     const before = [...new Set(usual.map(described))].slice(-2).join(' or ')
     return { ...sample, value: { ...answer, wrong: `${described(answer)}, but ${before} on the healthy cluster` } }
   }
@@ -46,19 +49,23 @@ export class UsualAnswers {
   }
 }
 
-function isAmong(usual: HttpAnswer[], answer: HttpAnswer): boolean {
+function isAmong(usual: HttpAnswer[], answer: HttpAnswer, partsOf: (answer: HttpAnswer) => string[]): boolean {
   const alike = usual.filter(({ status }) => status === answer.status)
   // `acceptStatus` allows a change. But a redirect that it allows must still lead where such redirects did.
   if (answer.serves && (alike.length === 0 || answer.status < 300 || answer.status >= 400)) return true
-  const [pages, page] = [alike.map(pageOf), pageOf(answer)]
+  const [pages, page] = [alike.map(partsOf), partsOf(answer)]
   const hasNewIds = pages.length > 1 && new Set(pages.map(String)).size === pages.length
   const varies = (index: number): boolean => hasNewIds && new Set(pages.map(one => one[index])).size === pages.length
   return pages.some(one => one.length === page.length && one.every((part, at) => part === page[at] || varies(at)))
 }
 
-/** The parts of the redirect's path. Another server's name is left out, as it may be that of the current primary. */
-function pageOf({ redirect }: HttpAnswer): string[] {
-  return redirect?.replace(/^\w+:\/\/[^/]*/, 'elsewhere').split('/') ?? []
+/** The server and the parts of the path. All nodes count as one server, because a redirect may follow the primary. */
+function pageOf({ redirect = '' }: HttpAnswer, nodeNames: (string | undefined)[]): string[] {
+  const url = URL.parse(redirect)
+  if (!url) return redirect.split('/')
+  const host = url.hostname.replaceAll(/[[\]]/g, '')
+  const isNode = nodeNames.some(name => name !== undefined && `${host}.`.startsWith(`${name.toLowerCase()}.`))
+  return `${isNode ? 'a node' : url.host}${url.pathname}`.split('/')
 }
 
 function described({ status, redirect }: HttpAnswer): string {

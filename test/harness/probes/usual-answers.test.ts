@@ -10,6 +10,8 @@ import { startClock } from '../../../harness/time/clock.ts'
 import { untilEnd } from '../../until-end.ts'
 import { portOf } from './listening.ts'
 
+const target = { nodes: ['node-a', 'node-b'].map(name => ({ name, addresses: { public: '192.0.2.1' } })) }
+
 /** Each answer is a status, or the place that `/` redirects to. Resolves with what is wrong with the last one. */
 async function wrongAfter(healthy, later, serves = []) {
   const answers = [...healthy, later]
@@ -26,7 +28,12 @@ async function wrongAfter(healthy, later, serves = []) {
   const endpoint = { name: 'web', host: '127.0.0.1', port: await portOf(server), everyMs: 100, http }
   const [samples, signal] = [[], untilEnd()]
   const recording = { clock: startClock(), emit: sample => samples.push(sample) }
-  const { look } = samplersOf(endpoint, recording, signal, new UsualAnswers(history, signal)).at(-1)
+  const { look } = samplersOf(
+    endpoint,
+    recording,
+    signal,
+    new UsualAnswers({ historyPath: history, target }, signal),
+  ).at(-1)
   const ask = () => new Promise(resolve => look({ t: 0, slipMs: 0 }, resolve))
   for (const _ of healthy) await ask()
   appendFileSync(history, '{"t":1,"type":"fault","id":"a","fault":"power-off","node":"a","phase":"requested"}\n')
@@ -42,6 +49,8 @@ test.for([
     'http://status.invalid/down',
     '302 with a redirect to http://status.invalid/down, but 200 on the healthy cluster',
   ],
+  [['http://login.invalid/ui'], 'http://sorry.invalid/ui', expect.stringMatching(/^302 .* http:..sorry.invalid/)],
+  [['http://node-a.invalid/ui'], 'http://sorry.invalid/ui', expect.stringMatching(/^302 .* http:..sorry.invalid/)],
   [[200], 204, '204, but 200 on the healthy cluster'],
   [
     ['/login', '/login'],
