@@ -8,6 +8,7 @@ import { dockerAt } from '../../harness/engine/attached/docker.ts'
 import { sidecarName, sidecarOf } from '../../harness/engine/attached/sidecar.ts'
 import { ContainerTransport } from '../../harness/access/container/transport.ts'
 import { dockerContainers } from '../../harness/engine/power.ts'
+import { inspectDisks } from '../../harness/faults/disk/data-disks.ts'
 import { diskTraffic, diskTrafficKind } from '../../harness/faults/disk/disk-traffic.ts'
 import { limitMemory, limitMemoryKind } from '../../harness/faults/node/limit-memory.ts'
 import { throttleCpu, throttleCpuKind } from '../../harness/faults/node/throttle-cpu.ts'
@@ -161,3 +162,20 @@ for (const { title, kind, fault, seen, skip } of [
 const withDisks = { target, node: 'node', hasDisks: node.disks !== undefined }
 diskFaultContracts(withDisks)
 powerLossContract(withDisks)
+
+test.skipIf(!withDisks.hasDisks)('volumes that nobody named count only if no node writes elsewhere', async () => {
+  const access = accessTo({ ...target, inheritsDataDirectories: true })
+  onTestFinished(() => access.close())
+  async function inspectedWhileWriting(file: string): Promise<string> {
+    const { promise: isOpen, resolve: onLine } = Promise.withResolvers()
+    const script = `exec 3>>/proc/1/root${file}; echo open; read -r _`
+    const writer = await access.root('peer').stream(script, { onLine, signal: untilEnd() })
+    await isOpen
+    const said = await inspectDisks(access).catch(String)
+    writer.write('\n')
+    await writer.ended
+    return said
+  }
+  expect(await inspectedWhileWriting('/data/log')).toMatch(/^\/data has a disk of its own/)
+  expect(await inspectedWhileWriting('/tmp/rows')).toMatch(/peer writes to \S*\/tmp\/rows, which is on no volume/)
+})

@@ -35,7 +35,26 @@ export async function inspectDisks(access: Access): Promise<string> {
   }
   if (empty.length >= (access.target.inheritsDataDirectories ? dataDirectories.length : 1))
     throw new Error(`${empty[0]} has no files on any node; name the directory in which the cluster stores its data`)
+  if (access.target.inheritsDataDirectories) await requireNoOtherData(access)
   return found.join('; ')
+}
+
+/** Prints a file in the container's own layer that one of its processes has open for writing. */
+const writtenOutsideVolumes = `layer=$(awk '$5 == "/" { id = $1 } END { print id }' /proc/1/mountinfo) || exit
+for info in $(grep -ls "^mnt_id:[[:space:]]*$layer\\$" /proc/[0-9]*/fdinfo/*); do
+  fd=\${info%info/*}/\${info##*/}
+  grep -qs '^flags:.*[12]$' "$info" && [ -f "$fd" ] && [ "$(stat -Lc %h "$fd")" -gt 0 ] && readlink "$fd" && break
+done; :`
+
+/** Nobody has said that these volumes hold the data. They may have only logs, and the data would survive untested. */
+async function requireNoOtherData(access: Access): Promise<void> {
+  for (const { name } of dataNodesOf(access.target.nodes)) {
+    const { code, stdout, stderr } = await access.root(name).run(writtenOutsideVolumes)
+    if (code !== 0) throw new Error(`the open files of ${name} cannot be listed: ${stderr.trim()}`)
+    const file = stdout.trim()
+    if (file !== '')
+      throw new Error(`${name} writes to ${file}, which is on no volume; name the directories that hold the data`)
+  }
 }
 
 export async function syncDisks(access: Access): Promise<void> {
