@@ -1,8 +1,9 @@
 // Keeps the files that resuming a suite rewrites, so that an acceptance report from before can still be verified.
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
+import { logFile } from './html/logs/log-file.ts'
 
-const rewritten = ['conclusion.json', 'report.html', 'junit.xml', 'summary.md', 'metrics.prom']
+const rewritten = ['conclusion.json', 'report.html', logFile, 'junit.xml', 'summary.md', 'metrics.prom']
 
 /** `partDir` is the first part that the resumed run adds. */
 export function keepBeforeResume(runDir: string, partDir: string): void {
@@ -28,7 +29,7 @@ export function filesBeforeResume(files: string[], known: string[]): Map<string,
 
 /** The ending keeps CI servers from counting the copy. */
 function keptIn(partDir: string, name: string): string {
-  return join(partDir, 'before-resume', `${name}.old`)
+  return join(partDir, 'before-resume', `${basename(name)}.old`)
 }
 
 function partOf(path: string): number {

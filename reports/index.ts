@@ -5,6 +5,7 @@ import { generateAllureReport, writeAllureResults, type AllureReport } from './c
 import { Exhibits } from './evidence.ts'
 import type { Baseline } from './html/baseline.ts'
 import type { KnownFailure } from './html/known-failures.ts'
+import { logFile } from './html/logs/log-file.ts'
 import { htmlReport, type PageOptions } from './html/report.ts'
 import { junitXml } from './ci/junit.ts'
 import { prometheusText } from './ci/metrics.ts'
@@ -63,7 +64,8 @@ export async function writeReports(
         generated: false,
         message: 'the Allure report was left out to save time; `haywire report` generates it',
       })
-  writeFileSync(html, page({ nights: earlier.length > 0 ? [...earlier, run] : [], baselines, known }))
+  const saveLogs = (content: string): void => writeFileSync(join(runDir, logFile), content, { mode: 0o600 })
+  writeFileSync(html, page({ nights: earlier.length > 0 ? [...earlier, run] : [], baselines, known, saveLogs }))
   writeFileSync(junit, junitXml(report, counting))
   const target = stableTarget(report.target)
   writeFileSync(join(runDir, 'summary.md'), markdownSummary(run, report))

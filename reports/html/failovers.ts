@@ -2,8 +2,8 @@
 import { togetherMs } from '../known.ts'
 import type { Row } from '../lanes.ts'
 import type { FaultReport, ScenarioReport } from '../model.ts'
+import { keywordIn } from './logs/meaning.ts'
 import type { LogLine } from './logs/read.ts'
-import { shortened } from './words.ts'
 
 export interface Failover {
   /** the index of its fault in the scenario */
@@ -59,7 +59,7 @@ export function failoversOf(scenario: ScenarioReport, rows: Row[], lines: LogLin
     const decision = decisionIn(others, start, primaryAt)
     const phases: Phase[] = decision
       ? [
-          { kind: 'detection', from: start, to: decision.t, until: `${decision.node} logged “${decision.text}”` },
+          { kind: 'detection', from: start, to: decision.t, until: `${decision.node} logged “${decision.keyword}”` },
           { kind: 'promotion', from: decision.t, to: primaryAt, until },
         ]
       : [{ kind: 'takeover', from: start, to: primaryAt, until }]
@@ -93,14 +93,11 @@ const decisionWords = [
 ]
 /** A line that was also logged this shortly before the fault is routine, whatever its words. */
 const routineMs = 5000
-/** How much of the line is quoted. */
-const quotedCharacters = 120
 
-function decisionIn(lines: LogLine[], from: number, to: number): Pick<LogLine, 't' | 'node' | 'text'> | undefined {
+function decisionIn(lines: LogLine[], from: number, to: number): (LogLine & { keyword: string }) | undefined {
   const routine = new Set(lines.filter(({ t }) => t < from && t >= from - routineMs).map(({ pattern }) => pattern))
-  const line = lines.find(
-    ({ t, text, pattern }) =>
-      t >= from && t <= to && !routine.has(pattern) && decisionWords.some(words => words.test(text)),
-  )
-  return line && { ...line, text: shortened(line.text, quotedCharacters) }
+  return lines.flatMap(line => {
+    const keyword = line.t >= from && line.t <= to && !routine.has(line.pattern) && keywordIn(line.text, decisionWords)
+    return keyword ? { ...line, keyword } : []
+  })[0]
 }

@@ -3,7 +3,6 @@ import type { Reason, ScenarioReport } from '../model.ts'
 import type { FailureMoment, Proof } from './failures.ts'
 import { byCause } from '../verdict/topics.ts'
 import { knownAs, knownLabel, type KnownFailure } from './known-failures.ts'
-import type { Lead } from './logs/leads.ts'
 import { html, Markup } from './markup.ts'
 import { sayMoment, word } from './words.ts'
 import { saySeconds } from '../../harness/time/duration.ts'
@@ -41,8 +40,8 @@ export function failurePart({ id, reasons }: ScenarioReport, context: Context): 
 ${moment && html`<span class="at">at ${sayMoment(moment.t)}</span>`}${knownLabel(knownAs(context.known, id, check))}
 </summary><p>${why}</p>${moment && proofTable(moment.proof, context.anchors)}</details>`
   })
-  const { leads = [] } = context.failures.find(({ leads }) => leads.length > 0) ?? {}
-  return parts.length > 0 && html`<div class="failures fail">${parts}${leadList(leads)}</div>`
+  const loss = context.failures.find(({ leads }) => leads.length > 0)
+  return parts.length > 0 && html`<div class="failures fail">${parts}${loss && leadList(loss)}</div>`
 }
 
 /** A time that moves the timeline's cursor, and the logs with it. */
@@ -54,12 +53,11 @@ function failureAnchor(number: number, check: string): string {
   return `s${number}-${check}`
 }
 
-function leadList(leads: Lead[]): Markup | false {
-  const items = leads.map(({ t, node, text }) => html`<li>${timeButton(t)} ${node}: <code>${text}</code></li>`)
-  return (
-    leads.length > 0 &&
-    html`<div class="leads">Log lines after the loss that mention discarded or recovered data:<ul>${items}</ul></div>`
-  )
+/** The page's script replaces each keyword with its line, if it can load the logs. */
+function leadList({ check, leads }: FailureMoment): Markup {
+  const items = leads.map(({ t, node, keyword }) => html`<li>${timeButton(t)} ${node}: <code>${keyword}</code></li>`)
+  return html`<div class="leads" data-check="${check}">
+Log lines after the loss that mention discarded or recovered data:<ul>${items}</ul></div>`
 }
 
 function proofTable(proof: Proof[], anchors: Map<string, string>): Markup | false {

@@ -1,4 +1,4 @@
-// Renders report.html: one self-contained file with the verdict first, then the evidence. It loads nothing else.
+// Renders report.html: one file with the verdict first, then the evidence. It loads only the run's own logs.
 import { sayMs } from '../../harness/time/duration.ts'
 import { clusterKindOf, sayTested } from '../cluster-kind.ts'
 import type { Exhibit, Exhibits } from '../evidence.ts'
@@ -16,6 +16,7 @@ import { script, style } from './assets.ts'
 import type { Baseline } from './baseline.ts'
 import { failureLink } from './failure-part.ts'
 import { knownAs, knownLabel, expectedAsKnown, type KnownFailure } from './known-failures.ts'
+import { logFileOf } from './logs/log-file.ts'
 import { logEvidenceOf } from './logs/read.ts'
 import { hashOf, html, Markup } from './markup.ts'
 import { listedScenarios, overviewSection, type Concluded, type ListedScenario } from './overview.ts'
@@ -38,6 +39,8 @@ export interface PageOptions {
   /** by scenario id, a passing run to compare with */
   baselines?: Map<string, Baseline>
   known?: KnownFailure[]
+  /** gets the content of `logFile`, if the run has logs */
+  saveLogs?: (content: string) => void
 }
 
 /** Reads one scenario's events at a time, and keeps only what the page shows of them. */
@@ -46,6 +49,8 @@ export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageO
   const packed = report.scenarios.map(scenario =>
     packScenario(scenario, { run: report, exhibits, baseline: baselines?.get(scenario.id) }),
   )
+  const logs = logFileOf(packed)
+  if (logs !== undefined) options.saveLogs?.(logs)
   const plan = report.plan && planSections(report.plan, exhibits)
   const shown = exhibitsOf(report, exhibits)
   const listed = listedScenarios(report, concluded)
@@ -70,7 +75,7 @@ export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageO
   return `<!doctype html>\n${String(html`<html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src '${hashOf(style)}'; script-src '${hashOf(script)}'; base-uri 'none'; form-action 'none'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src '${hashOf(style)}'; script-src '${hashOf(script)}' 'strict-dynamic'; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <meta name="referrer" content="no-referrer">

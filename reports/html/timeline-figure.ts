@@ -1,11 +1,12 @@
 // Renders a scenario's timeline with its logs beside it, and the data that the page's script draws them from.
 import type { ScenarioReport } from '../model.ts'
 import { precise } from '../say.ts'
+import { logFile } from './logs/log-file.ts'
 import type { PackedLogs } from './logs/pack.ts'
 import { dataBlock, html, type Markup } from './markup.ts'
 import type { PackedScenario } from './pack.ts'
 import type { TimelineData } from './timeline-data.ts'
-import { sayDate, shortened } from './words.ts'
+import { sayDate } from './words.ts'
 
 /** The page's script fills it with the facts under the cursor. */
 export const readout = html`<dl class="readout" tabindex="0" aria-label="At the cursor" aria-live="polite"></dl>`
@@ -16,11 +17,11 @@ export function timelineFigure({ title }: ScenarioReport, number: number, packed
   return html`<figure data-timeline="${number}" class="${hasLogs && 'with-logs'}">
 ${timelineChart(timeline, { heading: 'Timeline', title })}
 <div class="beside">${readout}
-${hasLogs && logPane(number, logs)}</div>
+${hasLogs && logPane(logs)}</div>
 <figcaption class="muted">${captionOf(packed).join(' ')}</figcaption>
 ${dataBlock(`timeline-${number}`, timeline)}
 <noscript><p class="muted">The timeline and the logs need JavaScript. The results below are text.</p></noscript>
-</figure>${excerptPart(logs)}`
+</figure>`
 }
 
 export function timelineChart(timeline: TimelineData, { heading, title }: { heading: string; title: string }): Markup {
@@ -49,20 +50,21 @@ ${failures.length > 0 && html`<button type="button" data-do="failure">First fail
 <button type="button" data-do="right" aria-label="Later">›</button>`
 }
 
-function logPane(number: number, { nodes, compared, entries }: PackedLogs): Markup {
+function logPane({ nodes, compared }: PackedLogs): Markup {
   const nodeBoxes = nodes.map((node, index) => {
     const box = html`<input type="checkbox" name="node" value="${node}" checked>`
     return html`<label class="node node${index % 6}">${box}${node}</label>`
   })
-  return html`<div class="logs"><div class="tools"><h3>Logs</h3>
+  return html`<div class="logs" data-src="${logFile}"><div class="tools"><h3>Logs</h3>
 <input type="search" name="text" placeholder="Filter: word !without" aria-label="Filter the logs by text">
 <select name="level" aria-label="Level"><option value="info">All levels</option>
 <option value="warning">Warnings and errors</option><option value="error">Errors</option></select>
 <output class="muted"></output></div>
 <div class="tools">${nodeBoxes}<label><input type="checkbox" name="fold" checked>Fold repeats</label>
 ${compared && html`<label><input type="checkbox" name="differences">Only differences</label>`}</div>
-<ol class="lines" tabindex="0" aria-label="Log lines"></ol>
-${dataBlock(`logs-${number}`, entries)}</div>`
+<p class="absent muted">Logs can hold secrets, so this file has none. They appear when you open it in the run's folder,
+beside <code>evidence/</code>.</p>
+<ol class="lines" tabindex="0" aria-label="Log lines"></ol></div>`
 }
 
 function captionOf({ logs: { nodes, notes, compared }, baseline }: PackedScenario): string[] {
@@ -77,15 +79,4 @@ function captionOf({ logs: { nodes, notes, compared }, baseline }: PackedScenari
       ? ['There are no log lines. To collect them, Haywire needs a root shell, and onNodes.logs on a generic cluster.']
       : []),
   ]
-}
-
-const printedCharacters = 400
-
-/** Paper cannot scroll, so it gets the lines at the first failure instead of the pane. */
-function excerptPart({ excerpt }: PackedLogs): Markup | false {
-  const lines = excerpt.map(({ t, node, program, text, differs }) => {
-    const message = `${differs ? `[${differs}] ` : ''}${program}: ${shortened(text, printedCharacters)}`
-    return html`<p>${(t / 1000).toFixed(3)} ${node} ${message}</p>`
-  })
-  return lines.length > 0 && html`<div class="excerpt"><h3>Log lines nearest to the first failure</h3>${lines}</div>`
 }

@@ -43,7 +43,7 @@ const mostLines = { pass: 8, other: 15 }
 /** A test plan's summary lists its cases, and still has this many lines for what it left out. */
 const planRoom = 3
 
-/** With a glossary, a failure quotes the nodes' logs, and a test plan lists its cases instead of scenarios. */
+/** With a glossary, a failure points to the nodes' logs, and a test plan lists its cases instead of scenarios. */
 export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): string {
   const plan = glossary && planRunAt(runDir) && openPlan(runDir, glossary)
   const passed = run.verdict === 'pass'

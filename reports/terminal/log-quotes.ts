@@ -1,10 +1,9 @@
-// Picks the nodes' own words about a failure from their logs.
+// Points to the nodes' log lines about a failure. It quotes only their keywords, because a job's output is shared.
 import { join } from 'node:path'
-import { cutAtWord } from '../../harness/text/gist.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { Exhibits } from '../evidence.ts'
 import { leadsAfter, type Lead } from '../html/logs/leads.ts'
-import { firstOfEachPattern } from '../html/logs/meaning.ts'
+import { firstOfEachPattern, keywordIn } from '../html/logs/meaning.ts'
 import { mergedLogsOf, type LogLine } from '../html/logs/read.ts'
 import { reportOf, type Glossary, type Report, type ScenarioReport } from '../model.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
@@ -39,7 +38,7 @@ export class LogQuotes {
     return linesAbout(check, scenario, lines)
       .slice(0, most)
       .toSorted((a, b) => a.t - b.t)
-      .map(({ t, node, text }) => `${node} logged at ${sayMs(t)}: ${cutAtWord(text, 200)}`)
+      .map(line => `${line.node} logged ${sayKind(line)} at ${sayMs(line.t)}: see the logs in the report`)
   }
 
   #reportIn(folder: string): Report {
@@ -51,7 +50,12 @@ export class LogQuotes {
   }
 }
 
-function linesAbout(check: string, { checks, faults, from }: ScenarioReport, lines: LogLine[]): Lead[] {
+function sayKind(line: Lead | LogLine): string {
+  if ('keyword' in line) return `"${line.keyword}"`
+  return { error: 'an error', warning: 'a warning', info: `"${keywordIn(line.text, [roleWords])}"` }[line.level]
+}
+
+function linesAbout(check: string, { checks, faults, from }: ScenarioReport, lines: LogLine[]): (Lead | LogLine)[] {
   const { at = [], topic } = checks.find(({ name }) => name === check) ?? {}
   if (at.length === 0) return []
   const firstFault = faults[0]?.phases.requested?.t ?? from

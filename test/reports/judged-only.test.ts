@@ -9,8 +9,10 @@ import { judgedOutput } from '../../harness/sources/judged-lines.ts'
 import type { NamedCheck } from '../../harness/sources/keys.ts'
 import { croppedPng } from '../../reports/cropped-png.ts'
 import { Exhibits, pictureDataOf, sayLine } from '../../reports/evidence.ts'
+import { logFile } from '../../reports/html/logs/log-file.ts'
 import { writeReports } from '../../reports/index.ts'
 import { memoryTarget } from '../memory-cluster.ts'
+import { generic, literalRun, logLine } from './html/runs.ts'
 import { glossary, temporaryFolder } from './literal.ts'
 import { judgedLine, recordPlanRun } from './test-plan/literal.ts'
 
@@ -70,6 +72,17 @@ test('report.html, JUnit and Allure have the judged line, and none around it', a
       .join()
     expect([files, text.includes(judgedLine), text.match(/line (?:39|41|80)/g)]).toEqual([files, true, null])
   }
+})
+
+test('log lines stay in the evidence, also those at a failover and at a failure', async () => {
+  const logs = { b: [logLine(13_000, 'election, peer auth geheim'), logLine(49_000, 'ERROR: geheim')] }
+  const { folder } = literalRun({ logs, failsAt: [50_000] })
+  await writeReports(folder, { glossary: generic, allureReport: false })
+  const withSecret = globSync(['*.*', 'allure-results/*', logFile], { cwd: folder }).filter(file =>
+    // H4sI begins gzipped data in base64.
+    /geheim|"H4sI/.test(readFileSync(join(folder, file), 'utf8')),
+  )
+  expect(withSecret).toEqual([logFile])
 })
 
 /** Each pixel's red and green tell its place. The encoder chooses among all the filters of PNG. */

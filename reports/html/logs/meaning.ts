@@ -41,6 +41,11 @@ export function patternMaker(nodes: string[]): (program: string, text: string) =
       .slice(0, comparedCharacters)
 }
 
+/** What the first of these patterns matches. Unlike the rest of the line, a keyword cannot be a secret. */
+export function keywordIn(text: string, keywords: RegExp[]): string | undefined {
+  return keywords.map(pattern => pattern.exec(text)?.[0]).find(Boolean)
+}
+
 export function firstOfEachPattern<Line extends { pattern: string }>(lines: Line[]): Line[] {
   return [...Map.groupBy(lines, ({ pattern }) => pattern).values()].flatMap(([first]) => first ?? [])
 }

@@ -1,4 +1,4 @@
-// Picks the log lines that a report embeds: all of them if they fit, and always those around faults and failures.
+// Picks the log lines that a report shows: all of them if they fit, and always those around faults and failures.
 
 export interface Period {
   from: number

@@ -3,6 +3,7 @@
 
 /** @import { TimelineData } from '../timeline-data.ts' */
 /** @import { LogEntry } from '../logs/pack.ts' */
+/** @import { ScenarioLogs } from '../logs/log-file.ts' */
 /** @typedef {ReturnType<typeof unpackTimeline>} Scenario */
 /** @typedef {NonNullable<Scenario['rows'][number]['strip']>} Strip */
 /** @typedef {Scenario['clients'][number]} Operations */
@@ -45,9 +46,21 @@ export function unpackColumn(column) {
   return Float64Array.from(numbers)
 }
 
-/** @param {string} number @returns {Promise<LogEntry[]>} */
-export function unpackLogs(number) {
-  const zipped = new Blob([bytesOf(dataIn(`logs-${number}`))]).stream()
+/**
+ * The logs of each scenario, or none if the page is not in its run's folder.
+ * @param {string | null | undefined} src @returns {Promise<(ScenarioLogs | null)[]>}
+ */
+export async function loadLogs(src) {
+  if (!src) return []
+  await new Promise(done =>
+    document.head.append(Object.assign(document.createElement('script'), { src, onload: done, onerror: done })),
+  )
+  return Reflect.get(globalThis, 'haywireLogs') ?? []
+}
+
+/** @param {ScenarioLogs} logs @returns {Promise<LogEntry[]>} */
+export function unpackLogs({ entries }) {
+  const zipped = new Blob([bytesOf(entries)]).stream()
   return new Response(zipped.pipeThrough(new DecompressionStream('gzip'))).json()
 }
 

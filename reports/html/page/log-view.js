@@ -5,6 +5,7 @@ import { phasesOf } from './readout.js'
 
 /** @import { Scenario } from './data.js' */
 /** @import { LogEntry, ShownLine } from '../logs/pack.ts' */
+/** @import { ScenarioLogs } from '../logs/log-file.ts' */
 /** @typedef {{ t: number, kind: 'fault' | 'failure' | 'role' | 'omitted', event: string }} Marker */
 /** @typedef {ShownLine | Marker} LogRow */
 
@@ -112,6 +113,19 @@ export class LogView {
   #items() {
     return /** @type {HTMLLIElement[]} */ ([...this.#list.children])
   }
+}
+
+/** Adds the lines that are shown outside the pane. @param {Element} figure @param {ScenarioLogs} logs */
+export function quoteLogs(figure, { leads, excerpt }) {
+  const list = figure.closest('section')?.querySelector('.leads')
+  const lines = leads[list?.getAttribute('data-check') ?? ''] ?? []
+  for (const [index, line] of lines.entries()) list?.querySelectorAll('code')[index]?.replaceChildren(line)
+  if (excerpt.length === 0) return
+  // Paper cannot scroll, so it gets the lines at the first failure instead of the pane.
+  const printed = textElement('div', 'excerpt', '')
+  const heading = textElement('h3', '', 'Log lines nearest to the first failure')
+  printed.append(heading, ...excerpt.map(line => textElement('p', '', line)))
+  figure.after(printed)
 }
 
 /** @param {LogEntry} entry @returns {LogRow} */

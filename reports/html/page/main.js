@@ -1,8 +1,8 @@
 // @ts-check
 // Starts report.html: sets up each timeline when it comes into view, follows links to failures, and prepares printing.
-import { unpackLogs, unpackTimeline } from './data.js'
+import { loadLogs, unpackLogs, unpackTimeline } from './data.js'
 import { forgetColours } from './drawing.js'
-import { LogView } from './log-view.js'
+import { LogView, quoteLogs } from './log-view.js'
 import { Timeline } from './timeline.js'
 
 const figures = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('figure[data-timeline]')])
@@ -10,6 +10,13 @@ const figures = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('fig
 const timelines = new Map()
 /** @type {Set<Element>} */
 const withLogs = new Set()
+const loadedLogs = loadLogs(document.querySelector('.logs')?.getAttribute('data-src'))
+
+/** @param {HTMLElement} figure */
+async function logsOf(figure) {
+  return (await loadedLogs)[Number(figure.dataset.timeline) - 1]
+}
+for (const figure of figures) logsOf(figure).then(logs => logs && quoteLogs(figure, logs), reportError)
 
 /** Unpacking takes time, so it waits until the scenario is looked at. @param {HTMLElement} figure */
 function timelineIn(figure) {
@@ -24,7 +31,9 @@ async function showLogs(figure) {
   if (!pane || withLogs.has(figure)) return
   withLogs.add(figure)
   const timeline = timelineIn(figure)
-  const entries = await unpackLogs(figure.dataset.timeline ?? '')
+  const packed = await logsOf(figure)
+  pane.classList.toggle('is-absent', !packed)
+  const entries = packed ? await unpackLogs(packed) : []
   const logs = new LogView(pane, timeline.scenario, entries, t => timeline.pin(t))
   timeline.onCursor(t => logs.follow(t))
 }

@@ -40,9 +40,9 @@ test('a data loss is shown at the last write that was lost, and the plot has eve
   expect(failures).toMatchObject([
     { t: 9900, proof: [6100, 9900].map(t => ({ t, source: 'c', observed: 'write lost: acknowledged, later lost' })) },
   ])
-  expect(failures[0]?.leads).toEqual([{ t: 45_000, node: 'a', text: 'rewinding to 45000' }])
+  expect(failures[0]?.leads).toEqual([{ t: 45_000, node: 'a', keyword: 'rewinding', text: 'rewinding to 45000' }])
   // The hints follow the last check, so they are visible whichever check is open.
-  expect(htmlReport(run.report, run.exhibits)).toMatch(/rewinding to 45000<\/code><\/li><\/ul><\/div><\/div>/)
+  expect(htmlReport(run.report, run.exhibits)).toMatch(/rewinding<\/code><\/li><\/ul><\/div><\/div>/)
   const plotted = timeline.clients.map(ops => [timesOf(ops).t, timesOf(ops).took, unpackColumn(ops.result)])
   expect(plotted.flat().map(numbers => [...numbers])).toEqual([
     [1100, 6100, 9900, 12_100],
@@ -64,7 +64,7 @@ test.each([
     'a survivor logs the election',
     { logs: { b: [logLine(11_000, 'peer is silent'), logLine(13_000, 'starting an election')] } },
     [
-      { kind: 'detection', from: 10_000, to: 13_000, until: 'b logged “starting an election”' },
+      { kind: 'detection', from: 10_000, to: 13_000, until: 'b logged “election”' },
       { kind: 'promotion', from: 13_000, to: 15_000, until: reported },
       served,
     ],

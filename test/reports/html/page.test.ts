@@ -1,9 +1,10 @@
 // report.html in a browser: it opens on the failure, and its logs follow the cursor and the filters.
-import { writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { findBrowser, KeptBrowser } from '../../../harness/access/browser/browser.ts'
+import { logFile } from '../../../reports/html/logs/log-file.ts'
 import { htmlReport } from '../../../reports/html/report.ts'
 import { literalRun, logLine } from './runs.ts'
 
@@ -20,7 +21,7 @@ test.skipIf(findBrowser() === undefined)(
       },
     })
     const file = join(folder, 'report.html')
-    writeFileSync(file, htmlReport(report, exhibits))
+    writeFileSync(file, htmlReport(report, exhibits, { saveLogs: logs => writeFileSync(join(folder, logFile), logs) }))
     const browser = new KeptBrowser()
     onTestFinished(() => browser.close())
     const page = await (await browser.launched()).newPage({ viewport: { width: 1400, height: 900 } })
@@ -33,6 +34,7 @@ test.skipIf(findBrowser() === undefined)(
 
     await page.goto(pathToFileURL(file).href)
     expect(await current.textContent()).toBe('50.000Seen: a is primary')
+    expect(await page.locator('.excerpt').textContent()).toContain(markup)
     expect((await page.locator('.failures').boundingBox())?.y).toBeLessThan(200)
     expect(await lines()).toEqual(['+1,899 similar ha[7]: heartbeat 0', `error ha[7]: ${markup}`])
 
@@ -55,5 +57,11 @@ test.skipIf(findBrowser() === undefined)(
     await page.getByLabel('a', { exact: true }).uncheck()
     expect(await lines()).toEqual([])
     expect(errors).toEqual([])
+
+    rmSync(join(folder, logFile))
+    await page.reload()
+    await page.getByText('Logs can hold secrets').waitFor()
+    expect(await current.textContent()).toBe('50.000Seen: a is primary')
+    expect(await page.content()).not.toMatch(/heartbeat|took the role back/)
   },
 )

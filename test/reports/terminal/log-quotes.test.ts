@@ -1,4 +1,4 @@
-// A failure quotes what each node logged about it, and nothing that the node logs all the time.
+// A failure points to what each node logged about it, and nothing that the node logs all the time.
 import { expect, test } from 'vitest'
 import { glossary } from '../../../app/run/glossary.ts'
 import { levelOf } from '../../../reports/html/logs/meaning.ts'
@@ -31,9 +31,12 @@ test('a failed recovery quotes the errors of the node that returned', () => {
   expect(errorsSince([{ node: 'a', t: 20_000 }], lines)).toEqual([lines[3]])
 })
 
-test('a real data loss is quoted from the logs, also among several scenarios', () => {
+test('a real data loss quotes only keywords of the logs, also among several scenarios', () => {
   const runDir = unpackRecording('data-loss', runFiles().folder)
   const { run } = openRun(runDir, glossary())
   const several = { ...run, reasons: [], scenarios: [{ id: 'any/other', verdict: 'pass' as const }, ...run.scenarios] }
-  for (const one of [run, several]) expect(endText(runDir, one, glossary())).toMatch(/redis-\d logged at .* resync/)
+  for (const one of [run, several])
+    expect(endText(runDir, one, glossary())).toMatch(
+      /redis-\d logged "Full resync" at [\d.]+ s: see the logs in the report$/m,
+    )
 })
