@@ -33,5 +33,5 @@ export async function pictureOf(page: Page): Promise<Uint8Array | undefined> {
 /** Keeps the page's text, and later a screenshot, as evidence of the current step. */
 export function notePage(page: Page, words: () => string): void {
   const { host, pathname } = URL.parse(page.url()) ?? { host: '', pathname: page.url() }
-  note(page, { title: `page ${host}${pathname}`, text: words, isWhole: true, picture: () => pictureOf(page) })
+  note(page, { title: `page ${host}${pathname}`, text: words, picture: () => pictureOf(page) })
 }

@@ -13,8 +13,6 @@ export interface PicturedLine {
   area: Area
   /** the title above it, and the headings of its columns */
   headings: Area[]
-  /** it belongs to the banner, the menu or the footer */
-  isMarginal: boolean
 }
 
 /** The lines that each screenshot shows. */
@@ -23,16 +21,14 @@ export const picturedLines = new WeakMap<Uint8Array, PicturedLine[]>()
 /** In pixels. `beside` has room for a status icon, and `height` is about half a printed page. */
 const room = { above: 4, beside: 56, height: 900 }
 
-/** Without a judged line it chooses nothing, unless the step has judged the page as a whole. */
+/** Without a judged line it chooses nothing. */
 export function cropsOf(
   picture: Uint8Array,
-  { text, isJudged, isWhole }: { text: string } & Pick<Note, 'isJudged' | 'isWhole'>,
+  { text, isJudged }: { text: string } & Pick<Note, 'isJudged'>,
 ): Pick<Evidence, 'crops' | 'judgedRows'> {
   const lines = picturedLines.get(picture) ?? []
   const judged = lines.filter(line => isJudged?.(line.text))
-  const content = lines.flatMap(({ area, isMarginal }) => (isWhole && !isMarginal ? area : []))
-  const wanted = judged.flatMap(({ area, headings }) => [...headings, area])
-  const areas = wanted.length > 0 || content.length === 0 ? wanted : [areaAround(content)]
+  const areas = judged.flatMap(({ area, headings }) => [...headings, area])
   const others = lines.map(({ area }) => area).filter(other => !areas.some(area => overlap(area, other)))
   const crops = withinHeight([...new Map(areas.map(area => [JSON.stringify(area), padded(area, others)])).values()])
   // The step's own text may mask more than the page's does.

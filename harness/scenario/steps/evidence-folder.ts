@@ -55,7 +55,7 @@ export class EvidenceFolder {
     // In turn, because they share one browser and each has a timeout.
     const pictures: (Uint8Array | undefined)[] = []
     for (const { picture } of isPictured ? last : []) pictures.push(await picture?.())
-    return last.flatMap(({ title, text, isJudged, isWhole }, index) => {
+    return last.flatMap(({ title, text, isJudged }, index) => {
       const printed = text()
       const judgedLines = printed.split('\n').flatMap((line, at) => (isJudged?.(line) ? at + 1 : []))
       const files = [
@@ -72,7 +72,7 @@ export class EvidenceFolder {
         if (content === undefined || this.#notesBytes + Buffer.byteLength(content) > most) return []
         this.#notesBytes += Buffer.byteLength(content)
         const kept = this.keep(step, called, { ...file, content })
-        if (typeof content !== 'string') return [{ ...kept, ...cropsOf(content, { text: printed, isJudged, isWhole }) }]
+        if (typeof content !== 'string') return [{ ...kept, ...cropsOf(content, { text: printed, isJudged }) }]
         return [judgedLines.length > 0 ? { ...kept, judgedLines } : kept]
       })
     })

@@ -9,8 +9,6 @@ export interface Note {
   text(): string
   /** Whether this line of the text is one that the step has judged. */
   isJudged?: ((line: string) => boolean) | undefined
-  /** It is a known page of a product. If no line is marked, reports show all of its screenshot. */
-  isWhole?: boolean | undefined
   /** A screenshot of the page as it is now, or undefined if there is none. */
   picture?(): Promise<Uint8Array | undefined>
 }

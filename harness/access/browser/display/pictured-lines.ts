@@ -6,7 +6,6 @@ import { piecesIn, tableOf, type Piece } from './pieces.ts'
 import { maskedLinesOf } from './text.ts'
 
 const titles = ['h1', 'h2', 'h3', 'h4', 'heading', 'legend', 'caption']
-const margins = ['header', 'banner', 'nav', 'navigation', 'footer', 'contentinfo']
 
 /** Leaves out the lines that are scrolled out of their list or frame, which the screenshot does not show. */
 export async function picturedLinesOf(page: Page, display: Display): Promise<PicturedLine[]> {
@@ -22,11 +21,10 @@ export async function picturedLinesOf(page: Page, display: Display): Promise<Pic
   return maskedLinesOf(display).flatMap(({ pieces, text, cells }) => {
     const areas = pieces.flatMap(areasOf)
     if (areas.length === 0) return []
-    const titled = pieces.filter(piece => isIn(titles, piece))
+    const titled = pieces.filter(isTitle)
     if (titled.length > 0) title = titled.flatMap(areasOf)
     const headings = [...title, ...topOfTable(pieces, display).flatMap(areasOf)]
-    const isMarginal = pieces.every(piece => isIn(margins, piece) && !isIn(['main', 'section', 'dialog'], piece))
-    return { text, cells, area: areaAround(areas), headings, isMarginal }
+    return { text, cells, area: areaAround(areas), headings }
   })
 }
 
@@ -54,8 +52,8 @@ function isInView(piece: Piece): boolean {
   return !piece.isUnseen && lists.every(({ box }) => overlap(box, drawnArea(piece)))
 }
 
-function isIn(roles: string[], { part }: Piece): boolean {
-  return part.around.some(({ role }) => roles.includes(role))
+function isTitle({ part }: Piece): boolean {
+  return part.around.some(({ role }) => titles.includes(role))
 }
 
 function moved(area: Area, by: { x: number; y: number }): Area {

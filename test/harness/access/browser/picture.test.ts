@@ -1,9 +1,10 @@
 // A screenshot is kept whole, and reports get only the judged lines and their headings.
 import { afterAll, describe, expect, test } from 'vitest'
 import { findBrowser, KeptBrowser } from '../../../../harness/access/browser/browser.ts'
-import { pictureOf } from '../../../../harness/access/browser/picture.ts'
+import { notePage, pictureOf } from '../../../../harness/access/browser/picture.ts'
 import type { Evidence, Outcome } from '../../../../harness/history/history.ts'
 import { EvidenceFolder } from '../../../../harness/scenario/steps/evidence-folder.ts'
+import { NoteTaker } from '../../../../harness/scenario/steps/notes.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 
 describe.skipIf(!findBrowser())('with a browser', () => {
@@ -11,16 +12,11 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   afterAll(() => browser.close())
 
   /** The evidence, and the ids of the elements that lie wholly in a crop. */
-  async function printed(
-    body: string,
-    line: string,
-    outcome: Outcome,
-    isWhole = false,
-  ): Promise<Evidence & { ids: string[] }> {
+  async function printed(body: string, line: string, outcome: Outcome): Promise<Evidence & { ids: string[] }> {
     await using page = await (await browser.launched()).newPage()
     await page.setContent(`<!doctype html>${body}`)
     await page.evaluate(() => scrollTo(0, 300))
-    const note = { title: 'page', isWhole, text: () => line, isJudged: (one: string) => one === line }
+    const note = { title: 'page', text: () => line, isJudged: (one: string) => one === line }
     const folder = new EvidenceFolder(temporaryFolder(), 'case')
     const [, kept] = await folder.keepNotes(1, 'step', [{ ...note, picture: () => pictureOf(page) }], outcome)
     await page.evaluate(() => scrollTo(0, 0))
@@ -61,8 +57,13 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     expect((await printed(body, 'Active', outcome)).ids).toEqual(ids)
   })
 
-  test('it prints the content of a page that was judged as a whole', async () => {
-    expect((await printed(short, 'no single line', 'pass', true)).ids).toEqual(['error', 'Active'])
+  test("it prints nothing of a product's page without a judged line", async () => {
+    await using page = await (await browser.launched()).newPage()
+    await page.setContent(short)
+    using taker = new NoteTaker()
+    await taker.during(async () => notePage(page, () => 'Active'))
+    const [, kept] = await new EvidenceFolder(temporaryFolder(), 'case').keepNotes(1, 'step', taker.notes, 'pass')
+    expect(kept.crops).toEqual([])
   })
 
   test('a row far down has its title and column headings, and its cells have no secret', async () => {
