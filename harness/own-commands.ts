@@ -20,6 +20,7 @@ import { withSecretRead } from './host/kubernetes-secrets.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
 import { failedLineIn } from './text/failed-line.ts'
 import { stoppingAtFailure } from './text/strict-script.ts'
+import { whyFailed } from './text/gist.ts'
 import { noAnswerIn } from './text/no-answer.ts'
 
 export const addressVariable = /\bHAYWIRE_(?:\w*ADDRESS|ADDRESSES|ENDPOINTS|SERVERS|WITNESSES)\b/
@@ -61,15 +62,16 @@ export async function runFor(
   const script = stoppingAtFailure(command, { namesLine: true })
   const limited = mustFinish ? `sh -c ${quote(script)}` : withActionTimeout(script, Math.ceil(limitMs / 1000))
   const run = asAction(limited, lease)
-  const { code, stdout } = await userShellOn(access, node).run(
+  const { code, stdout, stderr } = await userShellOn(access, node).run(
     `said=$(mktemp -d); ${run} </dev/null >"$said/out" 2>"$said/errors"; code=$?
-[ $code = 0 ] || cat "$said/errors" >>"$said/out"
+[ $code = 0 ] || tail -c 500 "$said/errors" >&2
 tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
     { signal, evidence: { name: called }, timeoutMs: limitMs },
   )
   if (code === 0) return unlessDeclined(`\`${called}\` on ${node}`, stdout)
-  const { rest, where } = failedLineIn(stdout)
-  throw new Error(`\`${called}\` on ${node} exited with ${code}${where}: ${withoutSecrets(rest.trim() || command)}`)
+  const { rest, where } = failedLineIn(stderr)
+  const why = whyFailed(withoutSecrets(stdout), withoutSecrets(rest))
+  throw new Error(`\`${called}\` on ${node} exited with ${code}${where}: ${why || withoutSecrets(command)}`)
 }
 
 /** Some CLIs exit 0 when they are busy. Only the last line counts, because a script may have tried again. */

@@ -1,6 +1,6 @@
 // Runs a user's command on the test host. If it hangs or prints too much, it is killed with all its children.
 import type { Readable, Writable } from 'node:stream'
-import { gistOf } from '../text/gist.ts'
+import { gistOf, whyFailed } from '../text/gist.ts'
 import { killIfOrphaned } from './orphans.ts'
 import { startGroup } from './process-group.ts'
 import { limited } from '../time/deadline.ts'
@@ -117,7 +117,8 @@ export function untilExit(
 }
 
 /** Describes how the command ended, in one line. */
-export function sayEnded({ code, printed, cutShort }: CommandExit): string {
-  const last = gistOf(printed)
+export function sayEnded({ code, stdout, printed, cutShort }: CommandExit): string {
+  const output = printed.startsWith(stdout.trim()) ? stdout.trim() : ''
+  const last = gistOf(whyFailed(output, printed.slice(output.length)))
   return cutShort ?? `exit code ${code ?? 'none'}${last === '' ? '' : `: ${last}`}`
 }

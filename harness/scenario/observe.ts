@@ -1,4 +1,5 @@
 // Records a value in the history, for a user's check.
+import { gistOf } from '../text/gist.ts'
 import { nameOf, type Cluster, type NodeLike } from '../cluster.ts'
 import type { Story } from './steps/story.ts'
 
@@ -23,7 +24,8 @@ export function observe(
     }
     const options = { signal: story.signal, timeoutMs: commandTimeoutMs }
     const { code, stdout, stderr } = await cluster.access.root(on).run(source, options)
-    if (code !== 0) throw new Error(`observe "${name}": \`${source}\` exited ${code} on ${on}. ${stderr}`.trim())
+    if (code !== 0)
+      throw new Error(`observe "${name}": \`${source}\` exited ${code} on ${on}. ${gistOf(stderr)}`.trim())
     return stdout.trim()
   })
   if (typeof source === 'string') story.wouldRun(`as root on ${on}: ${source}`, { timeout: `${commandTimeoutMs}ms` })

@@ -1,11 +1,12 @@
 // Applies the conditions of a source to its output: `expect`, `absent`, `extract`, `number` and `primary`.
-import { rejectionIn } from '../access/console/errors.ts'
+import { linesOf, rejectionIn } from '../access/console/errors.ts'
 import { hasVersion } from '../access/http/meta-versions.ts'
 import { listed } from '../checks/analysis/format.ts'
 import { message, nested } from '../message.ts'
 import type { Purpose, SourceResult } from '../source-result.ts'
 import type { TargetNode } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
+import { whyFailed } from '../text/gist.ts'
 import { withoutMetricComments } from '../text/metric-comments.ts'
 import { meetsRule } from '../text/number-rules.ts'
 import { affirms, hasWords } from '../text/words.ts'
@@ -38,8 +39,10 @@ export function problemIn(check: NamedCheck, output: Output, judging: Judging): 
   const near = (words: string): string =>
     shown === '' ? 'nothing' : quoted(nearestLine(selected(shown, check, judging) || shown, words))
   const rejection = output.isRejected ? rejectionIn(shown, place.node?.console?.errors) : undefined
-  if (failure !== undefined)
-    return shown === '' ? failure : `${failure}: ${complaint ? near(complaint) : quoted(rejection ?? shown)}`
+  if (failure !== undefined) {
+    const why = rejection ?? failureIn(shown, output)
+    return why === '' ? failure : `${failure}: ${complaint ? near(complaint) : quoted(why)}`
+  }
   const isEmpty = spellingsOf(check, output, judging).join('').trim() === ''
   if (only !== undefined && isEmpty) return `showed no line that matches ${quoted(filledIn(only, place))}`
   if (extract !== undefined && valuesIn(check, output, judging).length === 0)
@@ -59,6 +62,13 @@ export function problemIn(check: NamedCheck, output: Output, judging: Judging): 
   const named = primaryIn(selected(printedIn(output), check, judging), pattern, nodes)
   if (named === undefined) return `named no primary, but showed ${near(pattern)}`
   return named === place.primary?.name ? undefined : `named ${named} as primary`
+}
+
+/** `shown` ends with the lines of the standard error. */
+function failureIn(shown: string, { errors = '' }: Output): string {
+  const lines = linesOf(shown)
+  const end = Math.max(0, lines.length - linesOf(displayed(errors)).length)
+  return whyFailed(lines.slice(0, end).join('\n'), lines.slice(end).join('\n'))
 }
 
 /** The first text of `absent` that the output has. */

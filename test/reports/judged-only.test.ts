@@ -3,6 +3,8 @@ import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import sharp from 'sharp'
 import { expect, test } from 'vitest'
+import { sayEnded } from '../../harness/host/commands.ts'
+import { describeEnd } from '../../harness/systems/generic/on-nodes.ts'
 import type { Evidence } from '../../harness/history/history.ts'
 import { judge } from '../../harness/sources/judge.ts'
 import { judgedOutput } from '../../harness/sources/judged-lines.ts'
@@ -49,6 +51,20 @@ test.for<NamedCheck>([
   const { problem, exact } = judge(source, output, { place: {}, target: memoryTarget })
   const { said, isJudged } = judgedOutput(source, output, { place: {}, redacted: String, exact })
   expect([`${problem} ${said}`.includes('geheim'), isJudged?.('Kennwort: geheim')]).toEqual([false, false])
+})
+
+test.for<[string, string, string]>([
+  ['Kennwort: geheim\nPIN: geheim', '', '… (2 lines)'],
+  ['Kennwort: geheim\nERROR: no quorum\nPIN: geheim', '', 'ERROR: no quorum'],
+  ['Kennwort: geheim\nPIN: geheim', '+ login geheim\nno quorum', 'no quorum'],
+  ['standby', '', 'standby'],
+])('a command that fails with %j and %j is quoted as %j', ([stdout, stderr, why]) => {
+  const output = { text: stdout, errors: stderr, failure: 'exited 1' }
+  expect([
+    judge({}, output, { place: {}, target: memoryTarget }).problem,
+    describeEnd({ code: 1, stdout, stderr }),
+    sayEnded({ code: 1, stdout, printed: `${stdout}\n${stderr}` }),
+  ]).toEqual([`exited 1: "${why}"`, `exited 1: ${why}`, `exit code 1: ${why}`])
 })
 
 test('a judged row is marked with its named heading, although one of its cells is masked', () => {

@@ -2,6 +2,7 @@
 import { AccessError } from '../../access.ts'
 import { runProgram } from './program.ts'
 import { failedLineIn } from '../../text/failed-line.ts'
+import { whyFailed } from '../../text/gist.ts'
 import { stoppingAtFailure } from '../../text/strict-script.ts'
 
 /** Returns the command's stdout. `called` names it in errors: `the power command for node-1`. */
@@ -25,7 +26,7 @@ export async function ownCommand(
   if (code === 0) return stdout
   const { rest, where } = failedLineIn(stderr)
   const ended = `exited with ${code ?? killedBy}${where}`
-  throw new AccessError('broken', `${called} ${ended}: ${command}\n${(rest || stdout).trim()}`)
+  throw new AccessError('broken', `${called} ${ended}: ${command}\n${whyFailed(stdout, rest)}`)
 }
 
 /** Ignores a command's failure if the wanted state holds anyway: `virsh start` fails for a running domain. */

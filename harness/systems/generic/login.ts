@@ -17,8 +17,9 @@ export function heldLogins(target: ClientSettings): Held[] {
   const run = (command: string, signal?: AbortSignal): Promise<CommandExit> =>
     runAsClient(target, command, { env: { HAYWIRE_LOGIN: token ?? '' }, limitMs, ...(signal && { signal }) })
   // What the commands print may hold the token, which must stay out of the history.
+  const masked = (text: string): string => (token ? text.replaceAll(token, '$HAYWIRE_LOGIN') : text)
   const said = (ended: CommandExit): string =>
-    sayEnded({ ...ended, printed: token ? ended.printed.replaceAll(token, '$HAYWIRE_LOGIN') : ended.printed })
+    sayEnded({ ...ended, stdout: masked(ended.stdout), printed: masked(ended.printed) })
   return [
     heldLogin({
       async open(signal) {

@@ -6,7 +6,7 @@ import { lacksShell, nodeOf, requireAnswer, userShellOn, onNodesOf } from '../..
 import { leastTimeoutMs, type Cost } from './sampler/pace.ts'
 import { cpuMsIn } from './sampler/times.ts'
 import { statusCommandKeys, type GenericTarget } from './target.ts'
-import { gistOf } from '../../text/gist.ts'
+import { gistOf, whyFailed } from '../../text/gist.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { isPlainCommand, longForm } from '../../source.ts'
 import type { SourceLike } from '../../target/keys/source.ts'
@@ -246,7 +246,8 @@ export function questionsFor(target: GenericTarget, node: string): Question[] {
 
 export function describeEnd({ code, stdout, stderr, problem }: Ran): string {
   if (problem !== undefined) return withoutSecrets(problem)
-  const output = withoutSecrets(stripVTControlCharacters(`${stdout}\n${stderr}`))
+  const safe = (text: string): string => withoutSecrets(stripVTControlCharacters(text))
+  const output = whyFailed(safe(stdout), safe(stderr))
   const printed = oneLine(output.length > shownCharacters ? gistOf(output, shownCharacters) : output)
   const ended = code === timedOut ? 'timed out' : `exited ${code}`
   return printed === '' ? ended : `${ended}: ${printed}`

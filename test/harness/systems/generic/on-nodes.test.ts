@@ -22,7 +22,7 @@ test.each([
     'the health check fails on one node',
     {
       holds: `${onFirst} || { echo standby; exit 1; }`,
-      whole: `${onFirst} || { echo 'no\n\x1b[1mquorum' >&2; exit 3; }`,
+      whole: `${onFirst} || { echo 'asking\nno \x1b[1mquorum' >&2; exit 3; }`,
     },
     `unhealthy; \`healthCheck\` on ${second} exited 3: no quorum`,
   ],
