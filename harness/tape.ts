@@ -27,6 +27,15 @@ export interface Kept {
   secrets?: string[]
 }
 
+/** What a test has received without reading it. Any of its words may be a secret. */
+export interface Unread {
+  /** a text by which its answer is found, if the test has several */
+  within?: string
+  texts: string[]
+  /** the parts of that answer that did count */
+  except?: string[]
+}
+
 export interface Tape {
   readonly isReplay: boolean
   /** stands in for every random mark in a script, so that a replay asks the same */
@@ -37,6 +46,7 @@ export interface Tape {
   /** The same for a fact that may be unknown. */
   fact<T>(question: Question, ask: () => T | undefined): T | undefined
   secret(question: Question, read: () => string): string
+  unread?(unread: Unread): void
 }
 
 /** A replay has met a question that its file cannot answer. This says nothing about the cluster. */
@@ -82,6 +92,11 @@ export function tapedFact<T>(question: Question, ask: () => T | undefined): T | 
 /** A recording masks the secret. A replay does not read it. */
 export function tapedSecret(ref: string, read: () => string): string {
   return inserted ? inserted.secret({ at: 'the test host', ask: `the secret in ${ref}` }, read) : read()
+}
+
+/** A recording masks the words of these texts. */
+export function leftUnread(unread: Unread): void {
+  inserted?.unread?.(unread)
 }
 
 /** For the steps of an answer that is recorded as a whole. */

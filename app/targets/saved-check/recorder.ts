@@ -3,7 +3,8 @@ import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { AccessError } from '../../../harness/access.ts'
 import type { PageState } from '../../../harness/access/browser/trail.ts'
-import { currentTest, type Kept, type Question, type Tape } from '../../../harness/tape.ts'
+import { textsIn } from '../../../harness/access/secrets.ts'
+import { currentTest, type Kept, type Question, type Tape, type Unread } from '../../../harness/tape.ts'
 import { textOf } from '../../../harness/text/error-text.ts'
 import { savedPage, type Exchange, type SavedCheck } from './format.ts'
 import { maskedAnswer, maskedAsk, maskedPage, without } from './masking.ts'
@@ -27,6 +28,7 @@ export class Recorder implements Tape {
   readonly secrets = new Set<string>()
   readonly #asked: Asked[] = []
   readonly #reads: JudgedRead[] = []
+  readonly #unread: (Unread & Pick<Asked, 'during'>)[] = []
   readonly #names: string[]
 
   /** `names` are no secrets, although a load balancer's cookie may have one as its value. */
@@ -69,11 +71,15 @@ export class Recorder implements Tape {
     }
   }
 
+  unread(unread: Unread): void {
+    this.#unread.push({ ...unread, during: currentTest() })
+  }
+
   readonly judged = (read: JudgedRead): void => void this.#reads.push(read)
 
   /**
    * Known secrets go first, because a pattern might mask only a part of one. The words of `known` are not masked for
-   * being unjudged. Haywire reads all of a built-in product's own outputs.
+   * being unjudged. A built-in product's own outputs are parsed whole, except for what a reading has left unread.
    */
   masked({
     known,
@@ -89,7 +95,13 @@ export class Recorder implements Tape {
     const isUsers = ({ during = '' }: Exchange): boolean => !isBuiltIn || /^(?:checks|inSync)\./.test(during)
     const bodies = all.filter(isUsers).flatMap(({ answer }) => (Object(answer) as { body?: string }).body ?? [])
     const unjudged = new UnjudgedWords(this.#reads, bodies, known)
-    const maskings = all.map(exchange => (isUsers(exchange) ? unjudged.in(exchange.answer) : undefined))
+    const maskings = all.map(exchange => {
+      const texts = textsIn(exchange.answer)
+      const unread = this.#unread.filter(
+        ({ during, within = '' }) => during === exchange.during && texts.some(text => text.includes(within)),
+      )
+      return unjudged.in(isUsers(exchange) ? exchange.answer : undefined, unread)
+    })
     for (const [index, { during, at, ask, only, ...raw }] of without([...this.secrets], all).entries()) {
       const { shows, status }: PageState = Object(raw.answer)
       const page = shows && placeOf(savedPage(maskedPage(shows)), pages)

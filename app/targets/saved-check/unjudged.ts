@@ -5,6 +5,7 @@
 import { textsIn } from '../../../harness/access/secrets.ts'
 import { judgedOutput, namedHeadings } from '../../../harness/sources/judged-lines.ts'
 import type { JudgedRead } from '../../../harness/sources/judge.ts'
+import type { Unread } from '../../../harness/tape.ts'
 import { displayed, escapeSequence } from '../../../harness/text/displayed-text.ts'
 import { tablesByNumber, textLayout } from '../../../harness/values/text/layout.ts'
 import { widthOf } from '../../../harness/values/text/lines.ts'
@@ -23,12 +24,14 @@ export class UnjudgedWords {
     this.#kept = wordsIn([known, redacted, reads.map(judgedIn)])
   }
 
-  /** The masking for an answer, which hides the words of every output that the answer contains. */
-  in(answer: unknown): (text: string) => string {
+  /** The masking for an answer, which hides the words of every output that it contains, and what was left unread. */
+  in(answer: unknown, unread: Unread[] = []): (text: string) => string {
     const own = wordsIn(answer)
-    const hidden = new Set(
-      this.#outputs.flatMap(words => (words.isSubsetOf(own) ? [...words.difference(this.#kept)] : [])),
-    )
+    const unjudged = [
+      ...this.#outputs.filter(words => words.isSubsetOf(own)),
+      ...unread.map(({ texts, except }) => wordsIn(texts).difference(wordsIn(except))),
+    ]
+    const hidden = new Set(unjudged.flatMap(words => [...words.difference(this.#kept)]))
     return text => replaceWords(text, word => (hidden.has(word) ? this.#standIn(word) : word))
   }
 

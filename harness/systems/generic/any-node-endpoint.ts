@@ -20,7 +20,12 @@ export async function askAnyNode(
   const answers = new Map<string, Ran>()
   const asked = nodesWith(endpoint, access.target.nodes).map(async node => {
     const { name } = node
-    const ran = await runOnNode(access, name, ableToFail(command), { signal, timeoutMs: answerMs, name: 'endpoint' })
+    const ran = await runOnNode(access, name, ableToFail(command), {
+      signal,
+      timeoutMs: answerMs,
+      name: 'endpoint',
+      readsOutput: true,
+    })
     const hasValues = wrongValueIn({ text: ran.stdout }, exactReadOf(endpoint, node)) === undefined
     if (answerOfExit(ran) && hasValues && hasExpectedText(ran.stdout, expect, command)) resolve(replied)
     else answers.set(name, ran)

@@ -11,9 +11,9 @@ import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { isPlainCommand, longForm } from '../../source.ts'
 import type { SourceLike } from '../../target/keys/source.ts'
 import { askSource, type Asking, type Reads } from './sampler/ask-source.ts'
-import { timedOut, answerOfExit } from '../../text/no-answer.ts'
+import { timedOut, answerOfExit, noAnswerIn } from '../../text/no-answer.ts'
 import { ableToFail } from '../../text/strict-script.ts'
-import { outputMark } from '../../tape.ts'
+import { leftUnread, outputMark } from '../../tape.ts'
 
 /** A node's answers: null if the command gave none, absent if the target has no such command. */
 export interface NodeWord {
@@ -144,7 +144,10 @@ export async function explainedWord(
 export function askAbout(access: Access, node: string, source: SourceLike, asking: Asking): Promise<Ran> {
   const long = longForm(source)
   return isPlainCommand(long, access.target, node)
-    ? runOnNode(access, node, statusScript(long.command ?? '', asking.about), asking)
+    ? runOnNode(access, node, statusScript(long.command ?? '', asking.about), {
+        ...asking,
+        readsOutput: asking.about === 'upstream',
+      })
     : askSource(access, node, long, asking)
 }
 
@@ -160,6 +163,8 @@ interface RunOptions {
   name?: string
   /** how much of the end of its output is kept */
   keptBytes?: number
+  /** otherwise only the exit code counts, and a saved check masks the output */
+  readsOutput?: boolean
 }
 
 /** Rejects only if the node gives no answer. */
@@ -172,7 +177,7 @@ export async function runIn(
   shell: Pick<Shell, 'run'>,
   place: string,
   command: string,
-  { signal, timeoutMs, name = 'status', keptBytes = 2000 }: RunOptions,
+  { signal, timeoutMs, name = 'status', keptBytes = 2000, readsOutput }: RunOptions,
 ): Promise<Ran & Cost> {
   const mark = outputMark()
   // Pipes, because the disk may be full. sed stops at the mark even if a background process keeps its pipe open.
@@ -193,7 +198,11 @@ export async function runIn(
   if (!ended) throw new Error(`${place} gave no answer`)
   const [, times = '', code] = ended
   const cpuMs = cpuMsIn(times) ?? 0
-  return { code: Number(code), stdout: unmarked(stdout.slice(0, ended.index)), stderr: unmarked(stderr), cpuMs, tookMs }
+  const output = { stdout: unmarked(stdout.slice(0, ended.index)), stderr: unmarked(stderr) }
+  const texts = Object.values(output)
+  if (!readsOutput)
+    leftUnread({ within: stdout, texts, except: [ended[0], ...texts.flatMap(one => noAnswerIn(one) ?? [])] })
+  return { code: Number(code), ...output, cpuMs, tookMs }
 }
 
 /** `results` are in the order of `questionsFor`, and may end before the health check. */

@@ -5,6 +5,7 @@ import { inTouchBy, nodeAt, peersIn } from '../peers.ts'
 import { deniedOn, primaryAddress } from '../access/settings.ts'
 import type { Kind } from './kind.ts'
 import { oneFact, alarmsResult, listResult, peersResult } from './results.ts'
+import { leftUnread } from '../../../tape.ts'
 import { attemptToRead, Unreadable, unreadableIn } from '../../../unreadable.ts'
 import { softwareVersion } from '../facts/machine.ts'
 import { blocksIn, plain, valuesBelow } from '../parse/wording.ts'
@@ -46,6 +47,7 @@ export const consoleReadings = {
     async read({ node, console, signal }) {
       const settings = await console.settings(node, '', signal)
       if (settings.length === 0) throw new Error('the console shows no settings')
+      leftUnread({ texts: settings.map(({ value }) => value) })
       return {
         told: `${settings.length} settings`,
         // List entries may be renumbered, so compare only their content and order.
@@ -77,6 +79,7 @@ export const consoleReadings = {
     source: 'a public guide to Expressway health checks uses `eventlog N`',
     async read({ node, console, signal }) {
       const lines = (await console.enter(node, 'eventlog 5', signal)).split(/\r?\n/)
+      leftUnread({ texts: lines.flatMap(line => line.match(/(?<==)"[^"]*/g) ?? []) })
       const records = lines.filter(line => /^\d{4}-\d\d-\d\dT\S+ \S+ .*="/.test(line))
       if (records.length === 0)
         throw new Unreadable(

@@ -62,6 +62,7 @@ export async function upstreamFrom(
     signal,
     timeoutMs: leastTimeoutMs,
     name: `address of ${host}`,
+    readsOutput: true,
   })
   if (resolved.code === timedOut) throw new AccessError('timeout', `${node} could not resolve ${host} in time`)
   return find(resolved.stdout.match(/^\S+/gm) ?? [], target, node) ?? unknown

@@ -13,9 +13,15 @@ import { Tab } from '../../../../harness/access/browser/tab.ts'
 import { exchangeHttp, longTimeouts } from '../../../../harness/access/http/exchange.ts'
 import { responseAt } from '../../../../harness/probes/http.ts'
 import { readSecret } from '../../../../harness/access/secrets.ts'
-import { taped } from '../../../../harness/tape.ts'
+import type { Shell } from '../../../../harness/access.ts'
+import { parseXConfiguration } from '../../../../harness/systems/expressway/parse/xconfiguration.ts'
+import { consoleReadings } from '../../../../harness/systems/expressway/readings/console.ts'
+import { runIn } from '../../../../harness/systems/generic/on-nodes.ts'
+import { duringTest, taped } from '../../../../harness/tape.ts'
+import { answerOfExit } from '../../../../harness/text/no-answer.ts'
 import { textOf } from '../../../../harness/text/error-text.ts'
 import { portOf } from '../../../harness/probes/listening.ts'
+import { localShell } from '../../../local-shell.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 import { untilEnd } from '../../../until-end.ts'
 
@@ -132,4 +138,45 @@ describe.skipIf(!findBrowser())('pages', { timeout: 120_000 }, () => {
       `the saved check has no answer of the browser to: ${url} > click "Alarms"`,
     )
   })
+})
+
+test.for<[string, boolean | null]>([
+  ['echo Kennwort geheim; echo PIN geheim >&2', true],
+  ['echo geheim; echo password authentication failed; exit 1', null],
+])('the plain status command %j is saved without its words, and gives the same answer', async ([script, answer]) => {
+  const file = join(temporaryFolder(), 'status')
+  writeFileSync(file, script)
+  const ask = async (): Promise<string> => {
+    const shell: Pick<Shell, 'run'> = {
+      run: (command, options) =>
+        taped(
+          () => ({ at: 'a', ask: command }),
+          () => localShell.run(command, options),
+        ),
+    }
+    return String(answerOfExit(await runIn(shell, 'a', `sh ${file}`, { signal: untilEnd(), timeoutMs: 60_000 })))
+  }
+  const { path, replay } = await save(ask)
+  expect([readFileSync(path, 'utf8').includes('geheim'), await replay(ask)]).toEqual([false, String(answer)])
+})
+
+test("the values of a product's settings and events are not saved, and their readings give the same", async () => {
+  const answers: Record<string, string> = {
+    xConfiguration: '*c xConfiguration SNMP V2Name: "geheim 4711"\n\nOK\n',
+    'eventlog 5': '2027-01-05T05:45:14.011+01:00 exwc1 web: Event="Changed" Detail="geheim" UTCTime="2027-01-05"\n',
+  }
+  const enter = (_: string, ask: string): Promise<string> =>
+    taped(
+      () => ({ at: 'a', ask }),
+      async () => answers[ask] ?? '',
+    )
+  const console = { enter, settings: async () => parseXConfiguration(await enter('a', 'xConfiguration')) }
+  const read = async (): Promise<string> => {
+    const told: string[] = []
+    for (const name of ['settings', 'event-log'] as const)
+      told.push((await duringTest(name, () => consoleReadings[name].read({ node: 'a', console } as never))).told)
+    return told.join()
+  }
+  const { path, replay } = await save(read)
+  expect([/geheim|4711"/.test(readFileSync(path, 'utf8')), await replay(read)]).toEqual([false, '1 settings,1 records'])
 })
