@@ -57,7 +57,10 @@ export function connectOwnSteps(
     beforeChange,
     acting: action => void actions.push(action),
     timeline: { now: () => now(history.clock), events: () => live.read().events },
-    learnSecret: value => journal.append({ type: 'secret', by: 'harness', value }),
+    learnSecret(value) {
+      history.masks.learn?.(value)
+      journal.append({ type: 'secret', by: 'harness', value })
+    },
     async journalled(change, needsUndo) {
       const made = leases.inject(change, { for: `${deadlineMs}ms` }).then(({ id }) => {
         if (!needsUndo()) journal.append({ type: 'lease', id, phase: 'cancelled', by: 'harness' })

@@ -1,5 +1,6 @@
 // Keeps the secrets of every target that a command has read out of all that it prints.
 import { isUtf8 } from 'node:buffer'
+import { inspect } from 'node:util'
 import { allSecretsOf } from '../../harness/access/secrets.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { redactJson, redactor } from '../../reports/redact.ts'
@@ -20,6 +21,12 @@ export function redactOutput(target: Target): void {
   hideSecretsOf(target)
   redactWrites(process.stdout)
   redactWrites(process.stderr)
+  // Node would print a crash past the stream. Another listener, such as Vitest's, decides for itself how to go on.
+  process.on('uncaughtException', error => {
+    if (process.listenerCount('uncaughtException') > 1) return
+    process.stderr.write(`${inspect(error)}\n`)
+    process.exit(1)
+  })
 }
 
 /** From now on, the stream redacts each text that is written to it. */

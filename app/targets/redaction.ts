@@ -31,7 +31,7 @@ export function healingFilesOf(run: RunIdentity): Pick<RegisteredRun, 'contextPa
 
 /**
  * Adds a masked copy of the journal to the run's folder, and masks what could not be masked when it was written: a token
- * that only a later step showed to be one, a password that is also a name, and the output of a process that crashed.
+ * that only a later step showed to be one, and a password that is also a name or a word in the judged data.
  * Call it when nothing writes to the folder any more.
  */
 export function redactRun(run: RunIdentity): void {

@@ -7,6 +7,8 @@ export interface Masks {
   bytes: (content: Uint8Array) => Uint8Array
   /** for the JSON of an event, which the run goes on to judge */
   line: (json: string) => string
+  /** adds a secret that the run has come to know, such as a login token */
+  learn?: (secret: string) => void
 }
 
 export const noMasks: Masks = { text: text => text, bytes: content => content, line: json => json }

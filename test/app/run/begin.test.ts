@@ -56,6 +56,18 @@ test.for(['primary-node', 'active'])('the password %s stays in the data that the
   expect(readHistory(run.context.historyPath).slice(1)).toMatchObject([data, { observed: 'sent [redacted]' }])
 })
 
+test('a plain word in an error, and a token from the moment it is learnt, are masked as they are written', () => {
+  using run = begin('refused')
+  const errors = ['refused', 'exit code 1: no user with refused', 'exit code 1: Zq81-token has expired']
+  run.history.masks.learn?.('Zq81-token')
+  run.history.append(...errors.map(error => ({ type: 'sample', probe: 'status', error }) as const))
+  expect(readHistory(run.context.historyPath).slice(1)).toMatchObject(
+    ['refused', 'exit code 1: no user with [redacted]', 'exit code 1: [redacted] has expired'].map(error => ({
+      error,
+    })),
+  )
+})
+
 test.for([
   ['user:password', 'curl -sf -u "$AUTH" http://lab', '[redacted]'],
   ['user:Orchid7731x', 'curl -sf -u ${AUTH} http://lab', 'user:[redacted]'],

@@ -1,4 +1,5 @@
 // The terminal shortens long reasons, and a password that is cut in two would pass the stream's redaction.
+import { spawnSync } from 'node:child_process'
 import { expect, test, vi } from 'vitest'
 import { hideSecretsOf, withoutHidden, withoutHiddenIn } from '../../../app/targets/console-secrets.ts'
 import type { Target } from '../../../harness/target/target.ts'
@@ -21,4 +22,15 @@ test('a short password is hidden as a word, and not as a part of other words', (
   hideSecretsOf({ nodes: [{ name: 'tank', ssh: { host: 'tank', user: 'root', password: 'env:LOGIN' } }] } as Target)
   expect(withoutHidden('tank: root:ank, -pank, ankle')).toBe('tank: root:[redacted], -p[redacted], ankle')
   expect(withoutHidden('{"said":"a\\nank"}')).toBe('{"said":"a\\n[redacted]"}')
+})
+
+test('a process of a run that crashes prints its error without the password', { timeout: 60_000 }, () => {
+  const module = new URL('../../../app/targets/console-secrets.ts', import.meta.url).href
+  const script = `(await import('${module}')).redactOutput({ password: 'env:LOGIN' })
+throw new Error('sent ' + process.env.LOGIN)`
+  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
+    env: { LOGIN: 'tulip-4711' },
+    encoding: 'utf8',
+  })
+  expect([status, stderr.split('\n')[0]]).toEqual([1, 'Error: sent [redacted]'])
 })
