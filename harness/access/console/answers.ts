@@ -37,15 +37,16 @@ export function answersTo(line: string, answers: readonly Answer[]): Answer[] {
 }
 
 /**
- * The keys of an answer. If a question takes one key, any further key would answer the next question. So `rest` is
- * typed only if the console echoes `first`, and does nothing else.
+ * The keys of an answer. If a question takes one key, an Enter after it would confirm the next question. So if that is
+ * `inDoubt`, the console must first show that it reads a line.
  */
-export function keysOf({ text }: Answer, question: string, singleKey?: boolean): { first: string; rest?: string } {
+export function keysOf(answer: Answer, question: string, singleKey?: boolean): { keys: string; inDoubt?: true } {
+  const { text, isSecret } = answer
   const isShort =
     text.length === 1 || (/^(?:yes|no)$/i.test(text) && /\by ?(?:[/|]|or) ?n\b|\[confirm\]/i.test(question))
-  if (!isShort || singleKey === false) return { first: `${text}\r` }
-  const first = text.charAt(0)
-  return singleKey || /\[confirm\]$|\bany key\b/i.test(question) ? { first } : { first, rest: `${text.slice(1)}\r` }
+  if (!isShort || singleKey === false || (isSecret && !singleKey)) return { keys: `${text}\r` }
+  const keys = text.charAt(0)
+  return singleKey || /\[confirm\]$|\bany key\b/i.test(question) ? { keys } : { keys, inDoubt: true }
 }
 
 /** Adds the login's password, for a command that runs sudo. */

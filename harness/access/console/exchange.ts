@@ -28,6 +28,9 @@ export interface ExchangeRules extends Pick<NodeConsole, 'pager' | 'singleKey'> 
 /** Its result is the lines of the exchange, or undefined if that goes on. */
 export type Ending = Reaction<string[] | undefined>
 
+/** How far Haywire is in finding out whether a one-key answer needs Enter. */
+type Doubt = 'typed' | 'erasing' | 'not erased'
+
 const shownLines = 5
 
 export class Exchange {
@@ -36,8 +39,8 @@ export class Exchange {
   readonly #secrets: { answer: Answer; question: string; line: number }[] = []
   /** what the screen showed before the last keys */
   #earlier: Shown = { lines: [], last: '' }
-  /** the question that the last keys answered, and the keys that were held back */
-  #answered: { question: string; answer: Answer; rest?: string | undefined } | undefined
+  /** the question that the last keys answered */
+  #answered: { question: string; answer: Answer; doubt?: Doubt | undefined } | undefined
 
   constructor(terminal: Terminal, rules: ExchangeRules) {
     this.#terminal = terminal
@@ -52,7 +55,7 @@ export class Exchange {
     const quoted = withoutSecrets(masked)
       .split('\n')
       .map(line => JSON.stringify(line))
-    const advice = this.#answered?.rest === undefined ? '' : ' (if its answer needs Enter, set `singleKey: false`)'
+    const advice = this.#answered?.doubt === undefined ? '' : ' (if its answer needs Enter, set `singleKey: false`)'
     return shown.length === 0 ? 'nothing' : quoted.join(', ').slice(-1000) + advice
   }
 
@@ -72,13 +75,14 @@ export class Exchange {
   #reactionTo(fresh: Shown, endingIn: (shown: Shown) => Ending | undefined): Ending | undefined {
     const { answers, command, pager: own, isAction = false } = this.#rules
     const answered = this.#answered
-    if (answered && fresh.lines.length === 0 && this.#isEchoOfAnswer(fresh.last)) {
-      const { rest, answer, question } = answered
-      // A console that waits for Enter echoes the key. A silent one may be busy, and keep Enter for its next question.
-      const awaitsEnter = answer.isSecret || fresh.last.replace(question.trim(), '').trim() !== ''
-      return rest === undefined || !awaitsEnter
-        ? undefined
-        : { afterMs: standing.key, act: () => this.#finishAnswer(rest) }
+    if (answered && fresh.lines.length === 0) {
+      const { doubt, answer, question } = answered
+      const showsKey = fresh.last.replace(question.trim(), '').trim() !== ''
+      if (doubt === 'erasing' && !showsKey) return { afterMs: standing.likely, act: () => this.#typeLine(answer) }
+      if (this.#isEchoOfAnswer(fresh.last))
+        return showsKey && (doubt === 'typed' || doubt === 'erasing')
+          ? { afterMs: standing.key, act: () => this.#tryErasing(doubt) }
+          : undefined
     }
     const whole = this.#whole(fresh)
     const ending = endingIn(whole)
@@ -110,15 +114,21 @@ export class Exchange {
       return this.#refuse(line, '. An answer counts once: to confirm this too, add other words of it to `answers`')
     if (answer.isSecret) this.#secrets.push({ answer, question: line, line: lines.length })
     for (const one of fitting) if (!one.isSecret) used.add(one)
-    const { first, rest } = keysOf(answer, line, singleKey)
-    this.#type(first, { lines, last: '' })
-    this.#answered = { question, answer, rest }
+    const { keys, inDoubt } = keysOf(answer, line, singleKey)
+    this.#type(keys, { lines, last: '' })
+    this.#answered = { question, answer, doubt: inDoubt && 'typed' }
     return undefined
   }
 
-  #finishAnswer(rest: string): undefined {
-    this.#answered &&= { ...this.#answered, rest: undefined }
-    this.#terminal.type(rest)
+  /** A console that waits for Enter and one that is busy look alike, but only the first takes its key back. */
+  #tryErasing(doubt: Doubt): undefined {
+    this.#answered &&= { ...this.#answered, doubt: doubt === 'typed' ? 'erasing' : 'not erased' }
+    if (doubt === 'typed') this.#terminal.backspace()
+  }
+
+  #typeLine({ text }: Answer): undefined {
+    this.#answered &&= { ...this.#answered, doubt: undefined }
+    this.#terminal.type(`${text}\r`)
   }
 
   #type(keys: string, earlier: Shown): undefined {
@@ -147,6 +157,6 @@ export class Exchange {
     const { question, answer } = this.#answered
     const echo = line.replace(question.trim(), '').trim()
     if (echo === '') return line.trim() === ''
-    return /^\*+$/.test(echo) || [answer.text, answer.text.slice(1)].some(text => text.startsWith(echo))
+    return /^\*+$/.test(echo) || answer.text.startsWith(echo)
   }
 }

@@ -71,6 +71,11 @@ export class Terminal {
     this.#channel.write(bytes)
   }
 
+  /** Keeps the screen, which then shows whether the last key was erased. */
+  backspace(): void {
+    this.#channel.write(Buffer.from('\x7f'))
+  }
+
   /** Resolves with the result of the first reaction that becomes due, or with undefined if the session ends. */
   async when<T>(react: (shown: Shown) => Reaction<T> | undefined, signal: AbortSignal): Promise<T | undefined> {
     signal.throwIfAborted()

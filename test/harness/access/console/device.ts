@@ -12,6 +12,7 @@ import { targetWith } from '../../systems/generic/appliances/appliance.ts'
 export type Step = string | Buffer | number | { reads: 'key' | 'line' } | { prompt: string }
 export const key: Step = { reads: 'key' }
 export const line: Step = { reads: 'line' }
+export const backspace = '\x7f'
 
 export interface Behaviour {
   greeting?: Step[]
@@ -70,10 +71,10 @@ async function converse(behaviour: Behaviour, keys: AsyncIterator<string>, strea
   const { greeting = [], commands, echo = command => `${command}\n` } = behaviour
   let { prompt = 'fw# ' } = behaviour
   const show = (text: string): boolean => stream.push(text.replaceAll('\n', '\r\n'))
-  const readLine = async (echoes: boolean): Promise<string> => {
+  const readLine = async (echoes: boolean, typed = ''): Promise<string> => {
     const { value } = await keys.next()
-    if (echoes) show(value === '\r' ? '\n' : value)
-    return value === '\r' ? '' : value + (await readLine(echoes))
+    if (echoes) show(value === '\r' ? '\n' : value === backspace ? '\b \b' : value)
+    return value === '\r' ? typed : readLine(echoes, value === backspace ? typed.slice(0, -1) : typed + value)
   }
   for (let steps = greeting; ;) {
     for (const step of steps)

@@ -4,7 +4,7 @@ import { simulateTime } from '../../../until-end.ts'
 import { password, passwordRef } from '../../systems/generic/appliances/appliance.ts'
 import { runSource } from '../../../../harness/source.ts'
 import { withSources } from '../../../../harness/sources/with-sources.ts'
-import { deviceWith, key, line, type Behaviour, type Step } from './device.ts'
+import { backspace, deviceWith, key, line, type Behaviour, type Step } from './device.ts'
 
 beforeEach(simulateTime)
 
@@ -14,19 +14,22 @@ const go = { command: 'go' }
 
 describe('questions', () => {
   const [sure, erases] = ['Are you sure? [y/N] ', 'Newer data is ERASED. Are you sure? [y/N] ']
+  const y = `y${backspace}`
 
   test.for<[string, Step[], string, string, Behaviour['console']?]>([
-    ['with the same words', [sure, line, erases, line], 'y', 'y\r'],
-    ['that is identical', [sure, line, 'It erases data.\n', sure, line], 'y', 'y\r'],
-    ['that the target answers too', [sure, line, erases, line], 'y', 'y\r', { answers: { sure: 'y' } }],
+    ['with the same words', [sure, line, erases, line], 'y', `${y}y\r`],
+    ['that is identical', [sure, line, 'It erases data.\n', sure, line], 'y', `${y}y\r`],
+    ['that the target answers too', [sure, line, erases, line], 'y', `${y}y\r`, { answers: { sure: 'y' } }],
     ['after one key', [sure, key, 'y', 1000, '\nStop traffic? [y/N]', key], 'y', 'y'],
     ['after one key of a word', [sure, key, '\nStop traffic? [y/N]', key], 'yes', 'y'],
     ['long after [confirm]', ['Are you sure? [confirm]', key, 9000, '\nStop traffic [confirm]', key], 'y', 'y'],
     ['long after a key without an echo', [sure, key, 9000, '\nErase the peer? [confirm]', key], 'y', 'y'],
+    ['long after a key with an echo', [sure, key, 'y', 9000, '\nErase the peer too? [Y/n]', line], 'y', y],
+    ['long after a line was cleared', [sure, key, 'y', 9000, '\b \b', 9000, 'Erase the peer? [Y/n]', line], 'y', y],
     ['long after a declared key', [sure, key, 'y', 9000, '\nStop traffic?', key], 'y', 'y', { singleKey: true }],
-    ['like a pager', [sure, line, 'It reboots.\nPress any key to continue (Q to quit)', key], 'y', 'y\r'],
-    ['like a prompt', [sure, line, 'fw erase y/n>', line], 'y', 'y\r'],
-  ])('a second question %s gets no key', async ([, steps, answer, typed, console]) => {
+    ['like a pager', [sure, line, 'It reboots.\nPress any key to continue (Q to quit)', key], 'y', `${y}y\r`],
+    ['like a prompt', [sure, line, 'fw erase y/n>', line], 'y', `${y}y\r`],
+  ])('a second question %s is not confirmed', async ([, steps, answer, typed, console]) => {
     const device = showing(steps, { console })
     const source = { command: 'go\nnext', answers: { 'Are you sure?': answer } }
     await expect(device.read(source, true)).rejects.toMatchObject({ kind: 'question' })
@@ -40,13 +43,13 @@ describe('questions', () => {
   test('an answer counts once in a whole script', async () => {
     const device = showing([sure, line])
     await expect(device.read({ command: 'go\ngo', answers: { sure: 'y' } })).rejects.toThrow('An answer counts once')
-    expect(device.typed).toBe('go\ry\rgo\r')
+    expect(device.typed).toBe(`go\r${y}y\rgo\r`)
   })
 
   test('each question gets its own answer, and neither is output', async () => {
     const device = showing([sure, `\n${log}`, line, erases, line, 'Done\n'])
     const { text } = await device.read({ ...go, answers: { 'Are you sure?': 'y', ERASED: 'yes' } })
-    expect([text, device.typed]).toEqual(['Done', 'go\ry\ryes\r'])
+    expect([text, device.typed]).toEqual(['Done', `go\r${y}y\r${y}yes\r`])
   })
 
   test('a password does not become the new one', async () => {
