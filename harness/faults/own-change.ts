@@ -10,6 +10,7 @@ import { holdsFor } from '../values/compare.ts'
 import { hasSelector, isExact } from '../values/exact-read.ts'
 import { withValuesOf } from '../values/select.ts'
 import { sayFound } from './baseline.ts'
+import { filterWordsOf, wordsIn } from './proof-filters.ts'
 
 /** A proof could be read before the action, so one that stays `unreadable` has changed too. */
 export type Reading = 'as before' | 'changed' | 'unreadable'
@@ -43,16 +44,20 @@ export function whyNotOwn(proof: Source, no: SourceResult, variables: Record<str
 }
 
 /**
- * The same for a proof that expects no text, such as `grep -q active`, which shows nothing of what it has found. It is
- * safe if it has found no page, if it tests for the undo's own file, or if the undo has a name of this run.
+ * The same for a proof that shows nothing of what is there, such as `grep -q active`, or `grep active` without a match.
+ * It is safe if it has found no page, if it looks only for what the undo names, or if the undo has a name of this run.
  */
 export function whyBlind(proof: Source, undo: Source, no?: SourceResult): string | undefined {
-  if (expectsText(proof) || isNotFound(no?.output)) return undefined
-  const [proving, undoing] = [proof.command ?? proof.clientCommand ?? '', JSON.stringify(undo)]
-  const [, file] = /^test -e (\S+)$/.exec(proving.trim()) ?? []
+  const undoing = JSON.stringify(undo).replaceAll(/\\./g, ' ')
+  if (isNotFound(no?.output) || /\$\{?HAYWIRE_UNIQUE\b/.test(undoing)) return undefined
+  if (expectsText(proof)) {
+    const named = wordsIn(undoing)
+    const word = no && foundNothing(proof, no) ? filterWordsOf(proof).find(one => !named.includes(one)) : undefined
+    return word && `finds nothing with its filter, and "${word}" in that may hide something that \`undo\` might delete`
+  }
+  const [, file] = /^test -e (\S+)$/.exec((proof.command ?? proof.clientCommand ?? '').trim()) ?? []
   const hasFile = file !== undefined && (undo.command ?? undo.clientCommand)?.split(/[\s;]+/).includes(file)
-  if (hasFile || /\$\{?HAYWIRE_UNIQUE\b/.test(undoing)) return undefined
-  return 'says no without showing what is there now, which `undo` might delete'
+  return hasFile ? undefined : 'says no without showing what is there now, which `undo` might delete'
 }
 
 /** The reading that decides about an undo, which must not run after `as before`. `read` must not reject. */
@@ -92,6 +97,12 @@ function hidesState(proof: Source, { output }: SourceResult, variables: Record<s
   if ((expect ?? extract) === undefined || isNotFound(output)) return false
   const found = displayed(output.text).split('\n').filter(keepsLine(proof, variables)).join('\n')
   return found.trim() !== '' && !absent.some(words => hasWords(found, withVariables(words, variables)))
+}
+
+/** `grep -c` and `wc -l` print 0 for nothing. */
+function foundNothing(proof: Source, { exact, value, shown }: SourceResult): boolean {
+  const found = isExact(proof) ? (exact?.values ?? []).map(({ text }) => text).join('') : value
+  return found.trim() === '' || shown.trim() === '0'
 }
 
 function isNotFound(output: SourceResult['output'] | undefined): boolean {

@@ -60,6 +60,26 @@ describe('on a shell', () => {
     expect([(await heal()).left, readFileSync(account, 'utf8')]).toEqual([[], 'locked'])
   })
 
+  const counted = { extract: '(.+)', count: 1 }
+  test.for([
+    ['cat FILE | grep active', { expect: 'monitor' }, 'unknown'],
+    ['grep active FILE', { expect: 'monitor' }, 'unknown'],
+    ['cat FILE | grep -v locked', counted, 'unknown'],
+    ['cat FILE | grep -c active', { equals: '1', noneOf: '0' }, 'unknown'],
+    ['cat FILE', { only: 'active', expect: 'monitor' }, 'unknown'],
+    ['cat FILE', { extract: '(monitor) active', count: 1 }, 'unknown'],
+    ['cat FILE | grep -w monitor', counted, 'pass'],
+    ['grep monitor FILE', { expect: 'monitor' }, 'pass'],
+  ] as const)('the filter in %s with %j may not hide a locked account', async ([command, keys, result]) => {
+    const { t, path, heal, ended } = shell()
+    const [users, before] = [`${path}.users`, `${result === 'pass' ? 'guest' : 'monitor'} locked\n`]
+    writeFileSync(users, before)
+    const prove = { command: command.replace('FILE', users), exitCode: 'any', ...keys } as const
+    const step = t.run(`echo monitor active >> ${users}`, { prove, undo: `sed -i /monitor/d ${users}`, within })
+    expect(await ended(step)).toMatch(result === 'pass' ? /^pass/ : /^unknown: .*finds nothing with its filter/)
+    expect([(await heal()).left, readFileSync(users, 'utf8')]).toEqual([[], before])
+  })
+
   test('if a text proof becomes ambiguous after the action, the undo runs', async () => {
     const { t, path, heal, ended, remaining } = shell()
     const users = `${path}.users`
