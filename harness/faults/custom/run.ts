@@ -128,10 +128,13 @@ export async function readingOf(aimed: Aimed): Promise<Reading> {
 async function observeAsRoot(field: ProofField, step: string, aimed: Aimed): Promise<PollResult<boolean | null>> {
   const negated = negatedIn(step)
   const called = negated === undefined ? field : field === 'prove' ? 'isPrimary' : 'prove'
-  const script = bounded(inShell(ableToFail(negated ?? step), currentEnv(aimed)), limitSOf(aimed))
-  const { answer, observed } = await runAsRoot(called, script, aimed)
+  const { answer, observed } = await runAsRoot(called, proofScript(negated ?? step, currentEnv(aimed), aimed), aimed)
   const value = answer === null ? null : answer === (negated === undefined)
   return { value, satisfied: value === true, observed }
+}
+
+export function proofScript(command: string, env: CustomFault['env'], aimed: Aimed): string {
+  return bounded(inShell(ableToFail(command), env), limitSOf(aimed))
 }
 
 export async function untilItHolds(field: ProofField, aimed: Aimed, withinMs = aimed.fault.timeoutMs): Promise<Proof> {

@@ -1,5 +1,6 @@
 // The faults that a target file defines as commands: how they are read, tried, injected and healed.
 import { describe, expect, test } from 'vitest'
+import { undoFile } from '../../../../../harness/faults/armed-undo.ts'
 import { customKind } from '../../../../../harness/faults/custom.ts'
 import { switchover, targetFault, targetFaultNames } from '../../../../../harness/systems/generic/operations/faults.ts'
 import { tryFault } from '../../../../../harness/systems/generic/operations/trials.ts'
@@ -63,6 +64,24 @@ describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
     await sh('echo locked > /run/account')
     await expect(inject(access, customKind, targetFault('account', 'n1', { target }))).rejects.toThrow(why)
     expect(await sh('cat /run/account')).toBe('locked')
+  })
+
+  const elsewhere = 'prove: { command: cat /run/m, expect: made }, proveUndone: { command: cat /run/m, expect: own }'
+  const here = 'prove: grep -q made /run/m, proveUndone: grep -q own /run/m'
+  test.for([
+    ['exit 1', here, 'own'],
+    ['exit 0', here, 'own'],
+    ['echo half > /run/m; exit 1', here, 'undone'],
+    ['echo made > /run/m', here, 'undone'],
+    ['exit 1', elsewhere, 'own'],
+    ['echo made > /run/m', elsewhere, 'undone'],
+  ])('after `%s`, with %s, the timer leaves %s', async ([action, proofs, left]) => {
+    const target = read(`rule: { do: '${action}', ${proofs}, undo: echo undone > /run/m }`)
+    const { access, sh } = await sandbox(target)
+    await sh('echo own > /run/m')
+    const context = { access, signal, lease: 'a1b2c3d4', deadlineMs: 600_000, armed: () => undefined }
+    await customKind.inject(targetFault('rule', 'n1', { target }).parameters, 'n1', context).catch(() => undefined)
+    expect(await sh(`sh ${undoFile(context.lease)} > /dev/null; cat /run/m`)).toBe(left)
   })
 
   test('target check runs neither `do` nor `undo`, and finds a proof that cannot fail', async () => {
