@@ -16,6 +16,8 @@ export async function requireNoEarlierFaults(cluster: {
   name: string
   places: string[]
   isShared?: boolean
+  /** its name proves nothing, because its nodes may be new */
+  mayBeNew?: boolean
 }): Promise<void> {
   for (const [name, runs] of Map.groupBy(registeredRuns(), ({ target }) => target)) {
     // Taking a shared lab has healed it.
@@ -23,7 +25,7 @@ export async function requireNoEarlierFaults(cluster: {
     const left: string[] = []
     for (const entry of runs) {
       const open = openLeases(new Journal(healingFilesOf(entry).journalPath).read())
-      if (open.length > 0 && (name === cluster.name || (await wasAt(entry, cluster.places))))
+      if (open.length > 0 && ((name === cluster.name && !cluster.mayBeNew) || (await wasAt(entry, cluster.places))))
         left.push(...open.map(({ fault }) => `- ${withoutSecrets(fault.title)} (${entry.run})\n`))
     }
     if (left.length > 0)

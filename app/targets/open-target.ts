@@ -95,12 +95,14 @@ function openReal(name: string, written: Target): OpenTarget {
       const epoch = heldEpoch(real.name)
       const places = await placesOf(real)
       requireFree(real.name, places, epoch)
-      // The containers of a compose file may be new.
-      if (!real.compose) await requireNoEarlierFaults({ name: real.name, places, isShared: epoch !== undefined })
+      const cluster = { name: real.name, isShared: epoch !== undefined, mayBeNew: real.compose !== undefined }
+      await requireNoEarlierFaults({ ...cluster, places })
       // A real cluster stays as it is. Only what Haywire has added to a user's containers is removed.
       const attached = await attach(real, { say, signal })
       const down = async (): Promise<void> => attached[Symbol.asyncDispose]()
       try {
+        // Containers have their ids only now.
+        await requireNoEarlierFaults({ ...cluster, places: await placesOf(attached.target) })
         const reached = await requireReachable(attached.target, { power: wanted.includes('power'), signal })
         return { target: await withProvenDisks(await withShards(reached, { say, signal }), say), down }
       } catch (error) {

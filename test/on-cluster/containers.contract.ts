@@ -1,10 +1,12 @@
 // The transport and the faults keep their contracts on a user's containers, which have sidecars instead of SSH.
 import { join } from 'node:path'
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { attach } from '../../app/targets/containers/attach.ts'
+import { openContent } from '../../app/targets/open-target.ts'
 import { readTargetFile } from '../../app/targets/target-file.ts'
 import type { Access } from '../../harness/access.ts'
 import { dockerAt } from '../../harness/engine/attached/docker.ts'
+import { detachNodes } from '../../harness/engine/attached/nodes.ts'
 import { sidecarName, sidecarOf } from '../../harness/engine/attached/sidecar.ts'
 import { ContainerTransport } from '../../harness/access/container/transport.ts'
 import { dockerContainers } from '../../harness/engine/power.ts'
@@ -20,11 +22,14 @@ import { breakDns, breakDnsKind } from '../../harness/faults/network/break-dns.t
 import { pauseProcess, pauseProcessKind } from '../../harness/faults/process/pause-process.ts'
 import { powerOff, powerOffKind } from '../../harness/faults/node/power-off.ts'
 import { shutDown, shutDownKind } from '../../harness/faults/node/shut-down.ts'
+import { registerRun } from '../../harness/host/run-registry.ts'
 import { runFor } from '../../harness/own-commands.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { attachedContainerOf, type ContainerAccess } from '../../harness/target/target.ts'
+import { context } from '../doomed.ts'
 import { transportContract } from '../harness/access/transport-contract.ts'
 import { faultContract } from '../harness/faults/contract.ts'
+import { runFiles } from '../run-files.ts'
 import { untilEnd } from '../until-end.ts'
 import { lacksController } from './controllers.ts'
 import { diskFaultContracts, powerLossContract } from './data-disks.ts'
@@ -178,4 +183,24 @@ test.skipIf(!withDisks.hasDisks)('volumes that nobody named count only if no nod
   }
   expect(await inspectedWhileWriting('/data/log')).toMatch(/^\/data has a disk of its own/)
   expect(await inspectedWhileWriting('/tmp/rows')).toMatch(/peer writes to \S*\/tmp\/rows, which is on no volume/)
+})
+
+// It comes last, because it removes the sidecars, as `docker container prune` does after a restart of the engine.
+test("a dead run's fault keeps a target with another name off the containers", async () => {
+  const { folder, journal } = runFiles()
+  vi.stubEnv('XDG_STATE_HOME', folder).stubEnv('DOCKER_HOST', `unix://${node.socket}`)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const owner = { pid: 1, startTime: '0' }
+  const contextPath = context(folder, target)
+  registerRun({ run: 'first', target: target.name, contextPath, journalPath: journal.path, harness: owner })
+  const lease = { type: 'lease', id: 'a', by: 'harness' } as const
+  const deadline = { deadlineNs: '0', deadlineUtc: new Date().toISOString() }
+  journal.append({ ...lease, phase: 'requested', owner, fault: isolate('web'), ...deadline })
+  await detachNodes(node)
+  const nodes = [node, peer].map(({ id }, index) => ({ name: `n${index}`, container: id }))
+  const copy = openContent({ name: 'copy', system: 'generic', nodes, endpoints: { web: 'tcp://NODE:80' } }, 'copy.yaml')
+  const up = async () => (await copy.up({ defects: [], say: () => undefined, signal: untilEnd() })).down()
+  await expect(up()).rejects.toThrow(`an earlier run on ${target.name} is not healed`)
+  journal.append({ ...lease, phase: 'proven-healed' })
+  await up()
 })

@@ -23,6 +23,8 @@ test('an open fault blocks only its own nodes, under any name, until it is prove
   await expect(requireNoEarlierFaults({ name: 'pair', places: [] })).rejects.toThrow(refusal)
   await expect(requireNoEarlierFaults({ name: 'copy', places })).rejects.toThrow(refusal)
   await expect(requireNoEarlierFaults({ name: 'other', places: ['198.51.100.99'] })).resolves.toBeUndefined()
+  await expect(requireNoEarlierFaults({ name: 'pair', places: [], mayBeNew: true })).resolves.toBeUndefined()
+  await expect(requireNoEarlierFaults({ name: 'pair', places, mayBeNew: true })).rejects.toThrow(refusal)
   journal.append({ ...lease, phase: 'proven-healed' })
   await expect(requireNoEarlierFaults({ name: 'pair', places })).resolves.toBeUndefined()
 })
