@@ -29,6 +29,7 @@ import { deploymentOf, type Deployment } from './compose/deployment.ts'
 import { composeFileOf } from './compose/nodes.ts'
 import { hideSecretsOf } from './console-secrets.ts'
 import { displayId, plainIdsOf } from '../../harness/history/stored-ids.ts'
+import { withLoginsAtProxies } from '../../harness/systems/generic/mysql-logins.ts'
 import { namesPods } from '../../harness/systems/generic/pod-schema.ts'
 import { withMembers } from './kubernetes/nodes.ts'
 import { durability, isServiceId } from '../../harness/target/untested.ts'
@@ -81,7 +82,7 @@ export function readTargetText(bytes: Uint8Array, path: string, completed?: (con
   })
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   hideSecretsOf(read.value)
-  const target = withComposeFound(read.value, path, deployment)
+  const target = withComposeFound(withLoginsAtProxies(read.value), path, deployment)
   return withModuleFound(withDirectoriesAmong(read.directories, target, deployment?.services), path)
 }
 

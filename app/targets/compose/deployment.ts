@@ -39,8 +39,6 @@ const outline = z.object({
   recognize: pattern.optional(),
   unsupported: z.record(pattern, z.string()).catch({}),
   onWitnesses: z.object({ recognize: pattern.optional() }).optional(),
-  activeActive: z.unknown().optional(),
-  workload: z.unknown().optional(),
   doors: z.record(z.string(), z.unknown()).catch({}),
   notApplicable: z.record(z.string(), z.unknown()).catch({}),
 })
@@ -66,9 +64,7 @@ export function deploymentOf(content: unknown, path: string, merged?: Content): 
   )
   const ofPreset = Object.fromEntries(inherited)
   const wanted = others.filter(service => !isProxy(service) || !isRuledOut(service, written))
-  // Galera can block a proxy whose connections never log in (max_connect_errors).
-  const mayProbe = !written.activeActive || written.workload !== undefined
-  const addsProxy = own.length === 0 && inherited.length > 0 && mayProbe
+  const addsProxy = own.length === 0 && inherited.length > 0
   const entrances = addsProxy ? proxyEndpoint(ofPreset, wanted) : Object.fromEntries(own)
   const members = dataServices(nodes, services)
   const doors = { ...written.doors, ...withOwnPorts(ofPreset, members), ...entrances }

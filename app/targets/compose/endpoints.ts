@@ -46,7 +46,7 @@ export function likelyPorts({ ports }: Service, endpoints: Endpoints): number[] 
 /** Whether one of the endpoints names the service, or a port that it publishes. */
 export function leadsTo(endpoints: Endpoints, service: Pick<Service, 'hosts' | 'ports'>): boolean {
   return Object.values(endpoints).some(endpoint => {
-    const { url, command } = keysOfEndpoint(endpoint)
+    const { connectsTo, url = connectsTo, command } = keysOfEndpoint(endpoint)
     if (typeof url !== 'string') return typeof command === 'string' && mentions(command, service)
     const { hostname = '', port } = URL.parse(url) ?? {}
     const isLocal = /^(?:localhost|127\..*|\[::1\])$/.test(hostname)

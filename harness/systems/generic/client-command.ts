@@ -5,7 +5,7 @@ import { knownAddressOf } from '../../host/host-names.ts'
 import { clientVariables, forTestHost } from '../../own-commands.ts'
 import { addressOf, hasContainers, noAddress } from '../../target/target.ts'
 import { withMemo } from './client-memo.ts'
-import { isOnEachNode, nodesWith } from './endpoint.ts'
+import { nodesWith, sharedUrlOf } from './endpoint.ts'
 import { voterAddressesIn } from '../../target/untested.ts'
 import { bracketed } from '../../text/ip-address.ts'
 import type { GenericTarget } from './target.ts'
@@ -103,7 +103,7 @@ export function clientCommandsOf({
 
 function sharedTcpUrls(endpoints: GenericTarget['doors']): URL[] {
   return Object.values(endpoints)
-    .flatMap(endpoint => ('url' in endpoint && !isOnEachNode(endpoint) ? new URL(endpoint.url) : []))
+    .flatMap(endpoint => sharedUrlOf(endpoint) ?? [])
     .filter(({ protocol }) => protocol === 'tcp:')
 }
 

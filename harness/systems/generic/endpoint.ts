@@ -17,6 +17,8 @@ export interface NetworkEndpoint extends Omit<EndpointKeys, 'command' | 'onAnyNo
 /** A client program that runs on this host and exits 0 if it was served. */
 export interface CommandEndpoint extends ExactRead {
   command: string
+  /** the `tcp://` URL that the target file has in its place, where the other clients connect too */
+  connectsTo?: string
   /** the nodes that have this endpoint; default: all except the witnesses */
   nodes?: string[]
   /** only the primary answers */
@@ -35,6 +37,12 @@ export type MaybeSecret = NonNullable<EndpointKeys['body']>
 /** Whether each node has its own: the URL has NODE, or the command names HAYWIRE_NODE or HAYWIRE_ADDRESS. */
 export function isOnEachNode(endpoint: GenericEndpoint): boolean {
   return 'url' in endpoint ? eachNode.test(endpoint.url) : !endpoint.onAnyNode && namesItsNode(endpoint.command)
+}
+
+/** The address of an endpoint that has one of its own, such as a VIP or a proxy. */
+export function sharedUrlOf(endpoint: GenericEndpoint): URL | undefined {
+  const url = 'url' in endpoint ? endpoint.url : endpoint.connectsTo
+  return url === undefined || isOnEachNode(endpoint) ? undefined : new URL(url)
 }
 
 /** The values that a good answer has, if it names any. `node` is the one whose endpoint it is. */

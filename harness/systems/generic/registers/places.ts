@@ -2,7 +2,7 @@
 import { addressOf, dataNodesOf, type TargetNode } from '../../../target/target.ts'
 import type { WorkloadEndpoint } from '../../../workload/module-definition.ts'
 import type { NamedPlace } from '../../../workload/register-store.ts'
-import { isOnEachNode } from '../endpoint.ts'
+import { sharedUrlOf } from '../endpoint.ts'
 import type { GenericTarget } from '../target.ts'
 import { hostAndPortOf } from '../../../endpoints/addresses.ts'
 
@@ -25,8 +25,8 @@ export function endpointPlaces(target: GenericTarget): NamedPlace[] {
 /** The endpoints that have an address of their own, such as a VIP or a load balancer. */
 export function sharedEndpointsOf({ doors: endpoints }: GenericTarget): WorkloadEndpoint[] {
   return Object.entries(endpoints).flatMap(([name, endpoint]) => {
-    if (!('url' in endpoint) || isOnEachNode(endpoint) || endpoint.url.startsWith('ping:')) return []
-    const url = new URL(endpoint.url)
+    const url = sharedUrlOf(endpoint)
+    if (!url || url.protocol === 'ping:') return []
     const { host, port } = hostAndPortOf(url)
     return { name, address: host, port, scheme: url.protocol.slice(0, -1) }
   })

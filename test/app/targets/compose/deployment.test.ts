@@ -6,6 +6,8 @@ import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { printPlan } from '../../catalogue/print-plan.ts'
 import { readTargetText } from '../../../../app/targets/target-file.ts'
 import { isolateKind } from '../../../../harness/faults/network/isolate.ts'
+import { variablesFor } from '../../../../harness/systems/generic/client-command.ts'
+import { probedEndpointsOf } from '../../../../harness/systems/generic/probed-endpoints.ts'
 import { partitionFromPeers } from '../../../../harness/systems/generic/quorum/partition-from-peers.ts'
 import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 import { untestedIn, untestedLines } from '../../../../harness/target/untested.ts'
@@ -143,6 +145,21 @@ test('a sharded MongoDB is refused', () => {
   expect(() => read('mongodb', { a1: shard('one'), a2: shard('two') })).toThrow(
     'c.yml has the service a1: sharded clusters are not supported',
   )
+})
+
+test.for(['', "endpoints: { main: 'tcp://haproxy:3306' }"])("Galera's proxy gets only logins (%j)", keys => {
+  const target = read('galera', { db1: { image: 'galera' }, db2: { image: 'galera' }, ...haproxy(3306) }, keys)
+  expect(probedEndpointsOf(target)).toEqual([])
+  expect(target.doors.main).toMatchObject({
+    command: 'set -- $HAYWIRE_ENDPOINTS; eval "$SQL_FUNCTIONS"; at "${1}" begin',
+  })
+  expect([variablesFor(target).HAYWIRE_ENDPOINTS, untestedIn(target)]).toEqual(['haproxy:3306', []])
+})
+
+test("a proxy that no command logs in to is left alone after MySQL's greeting", () => {
+  const keys = `endpoints: { proxy: 'tcp://haproxy:3306', query: { command: mysql -h $HAYWIRE_ADDRESS } }`
+  const target = read('galera', { db1: { image: 'galera' }, db2: { image: 'galera' }, ...haproxy(3306) }, keys)
+  expect(probedEndpointsOf(target).map(({ name, hasLogins }) => [name, hasLogins])).toEqual([['proxy', undefined]])
 })
 
 test('an arbitrator votes beside the members', () => {
