@@ -37,7 +37,7 @@ export async function requireReachable(
   { power, signal }: { power: boolean; signal: AbortSignal },
 ): Promise<Target> {
   const access = accessTo(target)
-  const { consoleLook, unixLogin } = systemOf(target)
+  const { consoleLook, unixLogin, nodeHealth } = systemOf(target)
   const programs: string[][] = []
   const hazards: Hazard[] = []
   try {
@@ -57,7 +57,9 @@ export async function requireReachable(
     }
     if (power && target.power) await Promise.all(target.nodes.map(({ name }) => requirePower(access, name, signal)))
     const located = await reach('a node', () => withNodesLocated(access, signal))
-    return withPrograms(hazards.length === 0 ? located : { ...located, hazards }, onEach(programs))
+    const lostAtBoot = await reach('a node', async () => nodeHealth?.lostAtBoot(access, signal))
+    const found = { ...(hazards.length > 0 && { hazards }), ...(lostAtBoot && { lostAtBoot }) }
+    return withPrograms({ ...located, ...found }, onEach(programs))
   } finally {
     await access.close()
   }

@@ -150,6 +150,7 @@ export function targetFileText({
   ownMemory: _o,
   netem: _n,
   basicNft: _b,
+  lostAtBoot: _l,
   twinOf: _t,
   ...target
 }: Target): string {

@@ -53,6 +53,11 @@ export function startsAtBoot({ UnitFileState: state = '', WantedBy }: UnitProper
   return ['enabled', 'enabled-runtime'].includes(state) || (state === 'generated' && Boolean(WantedBy))
 }
 
+/** It is not enabled, and neither a cluster manager nor another unit starts it. */
+export function staysDownAtBoot(unit: UnitProperties): boolean {
+  return unit.UnitFileState === 'disabled' && !isWanted(unit) && !isClusterResource(unit) && isLasting(unit)
+}
+
 /** False for a job, for a login's services, and for one that a timer, a socket or D-Bus starts on demand. */
 export function isLasting(unit: UnitProperties): boolean {
   const isOnDemand =

@@ -15,6 +15,11 @@ interface Repair extends UnitContext {
 
 /** Any node may boot, because the cluster may fence it. */
 export async function noteServices(journal: Journal, context: UnitContext): Promise<void> {
+  const running = await servicesByNode(context)
+  if (Object.keys(running).length > 0) journal.append({ type: 'services', by: 'harness', running })
+}
+
+export async function servicesByNode(context: UnitContext): Promise<Record<string, RunningServices>> {
   const running: Record<string, RunningServices> = {}
   await Promise.all(
     context.access.target.nodes.map(async ({ name }) => {
@@ -22,7 +27,7 @@ export async function noteServices(journal: Journal, context: UnitContext): Prom
       if (found) running[name] = found
     }),
   )
-  if (Object.keys(running).length > 0) journal.append({ type: 'services', by: 'harness', running })
+  return running
 }
 
 /** Call it once all faults are healed. It tries once, and says what it has started and what has stayed down. */
@@ -67,14 +72,16 @@ async function lostOn(node: string, before: RunningServices, repair: Repair): Pr
   return lost
 }
 
+function isSafeToStart(unit: UnitProperties, node: string, repair: Repair): boolean {
+  const wasStoppedSince = unit.ActiveState !== 'failed' && startOf(unit) > 0
+  return !wasStoppedSince && unit.LoadState === 'loaded' && (startsAtBoot(unit) || mayStartDisabled(unit, node, repair))
+}
+
 /**
  * A database may be disabled at boot so that a former primary cannot return as a second one. So a disabled service
  * starts only if `onNodes.start` starts it, or a service that it needs. If a peer did not run it, it may follow a role.
  */
-function isSafeToStart(unit: UnitProperties, node: string, { access, running }: Repair): boolean {
-  const wasStoppedSince = unit.ActiveState !== 'failed' && startOf(unit) > 0
-  if (wasStoppedSince || unit.LoadState !== 'loaded') return false
-  if (startsAtBoot(unit)) return true
+export function mayStartDisabled(unit: UnitProperties, node: string, { access, running }: Repair): boolean {
   const { start } = onNodesOf<{ start?: unknown; env?: NodeEnv }>(access.target, node)
   const named = unitsStartedBy(String(start))
   const isNamed = unitsIn(unit, ['Id', ...stopsWith]).some(id => named.includes(id))

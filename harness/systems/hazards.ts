@@ -1,7 +1,7 @@
 // Finds, without changing anything, the faults that would harm a node, so that their scenarios can be skipped.
 import { AccessError, type Access } from '../access.ts'
 import { messageOf } from '../text/error-text.ts'
-import { nodesBrokenBy, type Fault, type WhyNot } from '../fault.ts'
+import { effectOf, nodesBrokenBy, type Fault, type WhyNot } from '../fault.ts'
 import { deviceOf, type Device, type Hazard, type Target } from '../target/target.ts'
 import generalFaults from '../faults/index.ts'
 import { powerOffKind } from '../faults/node/power-off.ts'
@@ -47,12 +47,14 @@ export function hazardOf(fault: Fault, target: Target): string | undefined {
   return hazards.find(({ faults }) => !isHarmless && faults.includes(kind))?.why ?? whyReturnUnseen(fault, target)
 }
 
-/** Without a health check, a node that stays down would pass, and the next fault could hit the last one. */
+/** A node needs a health check, or it would pass if it stayed down. If it may boot, its service must start again. */
 export function whyReturnUnseen(fault: Fault, target: Target): string | undefined {
-  const [lacking] = nodesBrokenBy([fault], faultKinds, target).flatMap(
-    node => systemOf(target).nodeHealth?.lacks(target, node) ?? [],
-  )
-  return lacking && `the target ${target.name} cannot show that a node returns (add ${lacking})`
+  const broken = nodesBrokenBy([fault], faultKinds, target)
+  const [lacking] = broken.flatMap(node => systemOf(target).nodeHealth?.lacks(target, node) ?? [])
+  if (lacking) return `the target ${target.name} cannot show that a node returns (add ${lacking})`
+  const { why, mayBeFenced } = target.lostAtBoot ?? {}
+  const mayBoot = mayBeFenced ? broken.length > 0 : effectOf(fault, faultKinds, target) === 'off'
+  return why && mayBoot ? `after a boot, ${why}` : undefined
 }
 
 /** The other faults rely on what the target file says about nodes, such as their networks and disks. */

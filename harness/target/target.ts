@@ -265,6 +265,13 @@ export interface Hazard {
   why: string
 }
 
+/** A node would not rejoin after a boot, and Haywire could not make it. */
+export interface LostAtBoot {
+  why: string
+  /** the cluster may boot a node after any fault */
+  mayBeFenced: boolean
+}
+
 /** The fields that every target has. Each system adds its own in `harness/systems/<system>/target-schema.ts`. */
 export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   system: string
@@ -306,6 +313,8 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   basicNft?: true
   /** detected when a run starts: scenarios with these faults are skipped */
   hazards?: Hazard[]
+  /** detected when a run starts: scenarios that can boot a node are skipped */
+  lostAtBoot?: LostAtBoot
   bounds: LimitValues
 }
 

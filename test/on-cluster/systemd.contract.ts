@@ -8,6 +8,7 @@ import { stopService, stopServiceKind } from '../../harness/faults/process/stop-
 import { healOpenLeases } from '../../harness/leases/heal.ts'
 import { noteServices, startLostAtBoot } from '../../harness/leases/lost-at-boot.ts'
 import { stopNode, stopNodeKind } from '../../harness/systems/generic/faults/stop-node.ts'
+import { lostAtBoot } from '../../harness/systems/generic/booting.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { inject, output } from '../harness/faults/sandbox.ts'
 import { MemoryCluster } from '../memory-cluster.ts'
@@ -151,10 +152,12 @@ test('a disabled service returns after a boot only if the start command names it
     await Promise.all(nodes.map(on => withUnit(`${name}.service`, settings, on)))
   await Promise.all(nodes.map(on => sh('systemctl start agent database', on)))
   await sh('systemctl start role')
+  const generic = { ...target, promises: [], onNodes: { start: 'systemctl start agent role', services: ['sleep'] } }
+  const lost = await lostAtBoot({ ...access, target: generic } as never, untilEnd())
+  expect(lost?.why).toContain('`afterBoot: systemctl start database.service`')
   const files = runFiles()
   await noteServices(files.journal, { access, signal: untilEnd() })
   await (await inject(access, powerOffKind, powerOff(node), files)).heal()
-  const withStart = { ...target, onNodes: { start: 'systemctl start agent role' } }
-  await startLostAtBoot({ ...files, access: { ...access, target: withStart }, by: 'guardian' })
+  await startLostAtBoot({ ...files, access: { ...access, target: generic }, by: 'guardian' })
   expect(await sh('systemctl is-active agent database role; :')).toBe('active\ninactive\ninactive')
 })

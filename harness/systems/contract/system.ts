@@ -138,6 +138,7 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   nodeHealth?: {
     /** what to add to the file for this node, if anything */
     lacks(target: T, node: string): string | undefined
+    lostAtBoot(access: Access<T>, signal: AbortSignal): Promise<Target['lostAtBoot']>
     of(access: Access<T>, nodes: string[], signal: AbortSignal): Promise<PollResult<unknown>>
   }
   /** Why a cluster has not been healthy yet, with its commands' output. Undefined if `health` says it all. */

@@ -1,6 +1,7 @@
 // Shows by a node's own health check whether it has returned from a fault.
 import { nodeOf } from '../../own-commands.ts'
 import type { System } from '../contract/system.ts'
+import { lostAtBoot } from './booting.ts'
 import { explainedWord, questionsFor } from './on-nodes.ts'
 import { mostTimeoutMs } from './sampler/pace.ts'
 import type { GenericTarget } from './target.ts'
@@ -14,6 +15,8 @@ export const nodeHealth: NonNullable<System<unknown, GenericTarget>['nodeHealth'
     if (node.container ?? node.pod) return undefined
     return node.role === 'witness' ? '`onWitnesses.healthCheck`' : `\`onNodes.healthCheck\` to the node ${name}`
   },
+
+  lostAtBoot,
 
   async of(access, nodes, signal) {
     const words = await Promise.all(
