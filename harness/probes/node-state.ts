@@ -28,6 +28,8 @@ export interface ProductNodeState<T extends Target = Target> {
   sections(target: T): Record<string, string>
   /** Turns the sections into fields of the node state. `lines` throws for a section whose command failed. */
   read(lines: (section: string) => string[], target: T): Record<string, unknown>
+  /** The node's services that run, besides systemd's, by the names of its processes. */
+  running?(target: T, node: string, processes: string[]): string[]
 }
 
 export interface NodeState {
@@ -47,7 +49,7 @@ export interface NodeState {
   usedMb: Record<string, number>
   /** units enabled at boot; null without systemd */
   enabledUnits: string[] | null
-  /** the services that are meant to keep running; absent without systemd, and in old histories */
+  /** the services that are meant to keep running: systemd's, and the product's programs; absent in old histories */
   services?: string[]
   /** such services that systemd is about to start */
   startingServices?: string[]
@@ -158,6 +160,7 @@ export async function recordNodeState({
     const pod = own?.pod && (await membersOf(target).podOf(node, signal))
     const seen = readSurvey(stdout, lines => productState.read(lines, target), {
       ignoredRules: target.ignoreFirewallRules,
+      running: productState.running?.bind(productState, target, node),
       networks: own?.container && own.addresses,
       listed: Object.values(own?.addresses ?? {}),
     })
@@ -175,6 +178,7 @@ export async function recordNodeState({
 
 interface SurveyOptions {
   ignoredRules?: string | undefined
+  running?: ((processes: string[]) => string[]) | undefined
   /**
    * A container's addresses by network. Its routes then name the network instead of the device, because Docker 28
    * numbers the devices anew at each start.
@@ -188,7 +192,7 @@ interface SurveyOptions {
 export function readSurvey(
   text: string,
   readOwn: (lines: (section: string) => string[]) => Record<string, unknown>,
-  { ignoredRules, networks = {}, listed = [] }: SurveyOptions = {},
+  { ignoredRules, running, networks = {}, listed = [] }: SurveyOptions = {},
 ): Pick<
   NodeState,
   | 'ours'
@@ -227,6 +231,12 @@ export function readSurvey(
   const isOwn = (line: string): boolean => !topology.leadsToGuest(deviceIn(line))
   const addresses = all.filter(isOwn)
   const ruleset = sections.get('nft')?.at(-1) === 'ok' ? lines('nft').join('\n') : undefined
+  const processes = lines('stopped').flatMap(line => {
+    const [, name, state] = /^\d+ \((.*)\) ([^ZX]) /.exec(line) ?? []
+    return name === undefined ? [] : { name, state }
+  })
+  const units = servicesIn(allLines('services').join('\n'))
+  const programs = running?.(processes.map(({ name }) => name)) ?? []
   return {
     ours: [
       ...(ruleset?.match(/(?<=^table )\S+ haywire_\S+/gm) ?? []),
@@ -250,11 +260,10 @@ export function readSurvey(
     ),
     usedMb: roomOf(lines('room')),
     enabledUnits: sections.get('units')?.at(-1) === 'none' ? null : lines('units').sort(),
-    ...servicesIn(allLines('services').join('\n')),
+    ...units,
+    ...(running && { services: [...(units.services ?? []), ...programs] }),
     files: lines('files').sort(),
-    stoppedProcesses: lines('stopped')
-      .flatMap(line => /^\d+ \((.*)\) T /.exec(line)?.[1] ?? [])
-      .sort(),
+    stoppedProcesses: processes.flatMap(({ name, state }) => (state === 'T' ? name : [])).sort(),
     ...readOwn(lines),
   }
 }

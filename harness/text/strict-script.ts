@@ -46,6 +46,14 @@ export function endsInQuestion(script: string): boolean {
   return /(?:^|[|;&\n])[\s!]*(?:[efp]?grep|test|\[+|cmp|diff|jq -e)\s[^|;\n]*$/.test(unquoted(script))
 }
 
+/** Whether it exits 0 whatever happens, as `echo ok` and `status || true` do. */
+export function cannotFail(script: string): boolean {
+  const last = /(?:^|[;\n]|\|\|)\s*(?:\S*\/)?(?:true|:|echo|printf|exit 0)(?:[ \t][^;&|<>\n)}]*)?;?$/
+  const [before, after] = unquoted(script).trim().split(last)
+  // Only a single pipeline or list before it is sure not to end the script early.
+  return after !== undefined && !/[;\n]|\b(?:exit|exec|eval|set)\b/.test(before ?? '')
+}
+
 /** For a line that counts matches: grep exits 1 if there is none, although 0 is a good count. */
 export function countingNone(script: string): string {
   const line = unquoted(script)

@@ -34,7 +34,7 @@ compose: compose.yaml
 nodes: [{ service: web }]
 endpoints:
   web: { url: 'http://NODE:8000/', headers: { X-Token: 'env:WEB_TOKEN', X-Key: 'file:${folder}/key' } }
-onNodes: { isPrimary: 'true', healthCheck: 'true' }
+onNodes: { isPrimary: 'true', healthCheck: 'test -d /proc/1' }
 limits: { outage: 10min }`,
   'pause.ts': `import { scenario } from 'haywire'
 import { pauseProcess } from 'haywire/faults'

@@ -83,7 +83,7 @@ function withoutCluster({ nodes, power, capabilities }: Target): string {
     name,
     system: 'described',
     endpoints: { web: { url: `http://${nodes[1]?.addresses.public}:8090/`, expect: 'up' } },
-    onNodes: { isPrimary: `test "$(hostname)" = ${nodes[0]?.name}`, healthCheck: 'true' },
+    onNodes: { isPrimary: `test "$(hostname)" = ${nodes[0]?.name}`, healthCheck: 'test -d /proc/1' },
     limits: { outage: '60s' },
   })}`
 }

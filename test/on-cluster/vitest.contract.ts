@@ -42,7 +42,7 @@ const test = base.extend<{ t: ScenarioContext }>({
     containers: { web },
     target: {
       endpoints: { web: 'http://NODE:8000/' },
-      onNodes: { isPrimary: 'true', healthCheck: 'true' },
+      onNodes: { isPrimary: 'true', healthCheck: 'test -d /proc/1' },
       limits: { outage: '60s', recoveryWatch: '1s', cpuWait: '1s' },
     },
     disruption: { failure: 'degraded' },

@@ -17,7 +17,7 @@ import { forAny } from './for-any.ts'
 import { unmetPreconditions } from './inspections/preconditions.ts'
 import { heldLogins } from './login.ts'
 import { productLog } from './logs.ts'
-import { nodeHealth } from './node-health.ts'
+import { nodeHealth, nodeState } from './node-health.ts'
 import { notedEndpoints, sayEndpoint } from './noted-endpoints.ts'
 import { presentation } from './presentation.ts'
 import { slowProbes } from './probes.ts'
@@ -60,6 +60,7 @@ export const generic = systemWith<GenericDriver, GenericTarget>({
   calibrate,
   diagnose,
   nodeHealth,
+  residue: nodeState,
   unmetPreconditions,
   log: productLog,
   readings,

@@ -277,3 +277,11 @@ test('services that come and go by themselves are not recorded', () => {
   })
   expect(() => readSurvey(survey({ services: '' }))).toThrow('services could not be read')
 })
+
+test.for([
+  ['7 (mysqld) S 1 7\n', ['mysqld']],
+  ['7 (mysqld) Z 1 7\n8 (sshd) S 1 8\n', []],
+] as const)('with the processes %j, the running services are %j', ([processes, services]) => {
+  const options = { running: (names: string[]) => names.filter(name => name === 'mysqld') }
+  expect(readAnySurvey(survey({ stopped: `${processes}ok\n` }), () => ({}), options).services).toEqual(services)
+})

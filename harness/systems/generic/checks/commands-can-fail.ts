@@ -4,7 +4,7 @@ import { dataNodesIn, memoized } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, healBegan, type FaultTimeline, isReboot } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { attemptsOf, ledgerOf, type Operation } from '../../../checks/analysis/ledger.ts'
-import { isDown, lossesOf } from '../../../checks/analysis/losses.ts'
+import { isDown } from '../../../checks/analysis/losses.ts'
 import { takenIn } from '../../../checks/analysis/samples.ts'
 import { fromTo } from '../../../checks/analysis/format.ts'
 import type { TimeWindow } from '../../../checks/analysis/windows.ts'
@@ -13,7 +13,6 @@ import { costCaveats, remoteCaveats } from '../sampler/caveats.ts'
 import { calibrationsIn } from '../sampler/pace.ts'
 import { records } from '../writes.ts'
 import { blindEndpoints } from './blind-endpoints.ts'
-import { endpoints } from './endpoints.ts'
 import { standbyUntil, wordsOf } from './readings.ts'
 
 /** It never fails, because the problem is the command's. It is listed only if it has found one. */
@@ -28,10 +27,7 @@ export const commandsCanFail: ReactiveCheck = {
   judge: view =>
     conclude({ broken: [], missing: problemsIn(view), seen: () => finding('no command succeeded where it must fail') }),
   measure: view => ({
-    caveats: [
-      ...[costCaveats, remoteCaveats].flatMap(caveatsOf => caveatsOf(calibrationsIn(view))),
-      ...healthCaveats(view),
-    ],
+    caveats: [costCaveats, remoteCaveats].flatMap(caveatsOf => caveatsOf(calibrationsIn(view))),
   }),
 }
 
@@ -56,34 +52,6 @@ const problemsIn = memoized((view): Finding[] => [
   ...blindEndpoints(view).slice(0, 1),
   ...[...writesWithoutNodes(view), ...writesWithoutPrimary(view)].slice(0, 1),
 ])
-
-/** A node that is off cannot be asked. */
-function healthCaveats(view: ScenarioView): string[] {
-  const answers = new Set(wordsOf(view).flatMap(({ readings }) => readings.map(({ value }) => value?.whole)))
-  if (answers.has(false) || !answers.has(true)) return []
-  if (healthOnStoppedNodes(view).length > 0 || lossesOf(view).length === 0) return []
-  const down = endpointDownWhileHealthy(view)
-  const seen = down === undefined ? 'it never did, although a node was lost' : `it passed while ${down} was down`
-  return [`\`healthCheck\` was not shown able to fail: ${seen} (a stop with \`onNodes.stop\` tests that it can)`]
-}
-
-/**
- * An endpoint of a returning node that was not up yet when the node passed its health check. That is no proof:
- * `pidof` also passes before the service listens.
- */
-function endpointDownWhileHealthy(view: ScenarioView): string | undefined {
-  return downsOf(view).flatMap(down => {
-    const since = { from: healBegan(down), to: Infinity }
-    const words = wordsOf(view).find(({ node }) => node === down.node)?.readings ?? []
-    const passed = takenIn(since, words).find(({ value }) => value?.whole)
-    return endpoints.surfacesOf(view).flatMap(({ door, readings }) => {
-      if (!passed || door.node !== down.node) return []
-      const answers = takenIn(since, readings)
-      const lastFailed = answers[answers.findIndex(({ value }) => value?.ok) - 1]
-      return lastFailed && lastFailed.t > passed.end ? door.called : []
-    })
-  })[0]
-}
 
 /** A cluster-wide command may pass on the stopped node. It shows the return only if a peer's fails until the heal. */
 function healthOnStoppedNodes(view: ScenarioView): Finding[] {

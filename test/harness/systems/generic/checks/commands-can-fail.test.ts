@@ -37,34 +37,26 @@ test.each([
   ['hangs on the stopped node', (node: string) => node !== 'n1' || null],
   ['fails on the other node until the heal', (node: string) => node === 'n1'],
 ])('a health check that %s counts', (_, whole) => {
-  const events = stopped(whole)
-  expect([verdictOn(events), commandsCanFail.measure?.(viewOf(events))]).toEqual([undefined, { caveats: [] }])
+  expect(verdictOn(stopped(whole))).toBeUndefined()
 })
 
 test.each([
-  ['is always true', () => true, [expect.stringMatching(/^`healthCheck` was not shown able to fail: it never did/)]],
-  ['fails while the node boots', (seconds: number) => seconds !== 42, []],
-])('after a power loss, a health check that %s keeps the pass', (_, whole, caveats) => {
-  const events = [off('n1', 10, 40), statuses((node, seconds) => ({ whole: node !== 'n1' || whole(seconds) }))]
-  expect([verdictOn(events), commandsCanFail.measure?.(viewOf(events))]).toEqual([undefined, { caveats }])
-})
-
-test.each([
-  [50, 'it passed while the endpoint db of n1 was down'],
-  [40, 'it never did'],
-])('the note on a node that listens again at %d s says that %s', (listens, words) => {
-  const connections = sampleSeries(0, 60, 1000, seconds => ({
-    type: 'sample',
-    t: seconds * 1000,
-    probe: 'db-tcp',
-    node: 'n1',
-    from: 'harness',
-    tookMs: 1,
-    ...(seconds < 10 || seconds >= listens ? { value: { connected: true } } : { error: 'refused' }),
-  }))
-  const events = [off('n1', 10, 40), statuses(() => ({ whole: true })), connections]
-  const view = viewOf(events, { doors: [{ name: 'db', node: 'n1' }] })
-  expect(commandsCanFail.measure?.(view)).toEqual({ caveats: [expect.stringContaining(words)] })
+  [40, 'pass'],
+  [Infinity, 'fail'],
+])('with a health check that never fails, a node that listens again at %d s: %s', (listens, verdict) => {
+  const connections = ['n1', 'n2'].flatMap(node =>
+    sampleSeries(0, 60, 500, seconds =>
+      node === 'n2' || seconds < 10 || seconds >= listens
+        ? sample(seconds, 'db-tcp', { connected: true }, { node, from: 'harness' })
+        : { ...sample(seconds, 'db-tcp', undefined, { node, from: 'harness' }), error: 'refused' },
+    ),
+  )
+  const view = viewOf([off('n1', 10, 40), statuses(() => ({ whole: true })), connections], {
+    size: 2,
+    bounds: { convergenceMs: 5000 },
+    doors: ['n1', 'n2'].map(node => ({ name: 'db', node })),
+  })
+  expect(judgeScenario(view, ['cluster-converges'])).toMatchObject([{ verdict }])
 })
 
 /** The primary is off from 10 s to 40 s, and the limit is 5 s. The endpoint refuses connections until `servesAt`. */
