@@ -16,7 +16,7 @@ import {
   countingNone,
   type Strictness,
 } from '../text/strict-script.ts'
-import { failedBeforePipe, watchingPipes } from '../text/watched-pipes.ts'
+import { failedBeforePipe, refusalOf, watchingPipes } from '../text/watched-pipes.ts'
 import { asAction, withActionTimeout } from '../running-actions.ts'
 import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
@@ -67,6 +67,8 @@ export function withStrictScript<Read extends Source>(source: Read, { isAction, 
   // `cat missing | wc -l` prints the same on every node, and a good number.
   const needsAll = isValue || hasComparison(source)
   const isUnnoticed = !expectsText(source) && !endsInTest(source) && (!isAction || endsInFilter(scriptOf(source)))
+  const refusal = isAction || source.exitCode !== undefined ? undefined : refusalOf(scriptOf(source))
+  if (refusal !== undefined) return withScript(source, () => refusal)
   if ((needsAll || isUnnoticed) && source.exitCode === undefined)
     return withPipefail(hasComparison(source) ? withScript(source, countingNone) : source)
   const stopping = withScript(source, script => stoppingAtFailure(script, strictnessOf(source)))

@@ -1,4 +1,4 @@
-// Rewrites the script of a `sh -c`, which is one quoted word of another script.
+// Reads and rewrites a script that is one quoted word of another script, as that of `sh -c` is.
 import { quote } from '../access.ts'
 
 const piece = /'([^']*)'|"((?:\\.|[^"\\`])*)"|\\(')/gsy
@@ -14,6 +14,15 @@ export function withInnerScript(word: string, rewrite: (script: string) => strin
   const script = pieces.map(([, single, double, escaped]) => single ?? escaped ?? unescaped(double ?? '')).join('')
   const rewritten = rewrite(script)
   return rewritten === script ? undefined : quote(rewritten).replaceAll(variable, (_, name: string) => `'"${name}"'`)
+}
+
+/** The word without its quotes. Variables and substitutions stay as they are written. */
+export function textOfWord(word: string): string {
+  return word.replaceAll(
+    /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/gs,
+    (_, single?: string, double?: string, escaped?: string) =>
+      single ?? escaped ?? double?.replaceAll(/\\([$`"\\])/g, '$1') ?? '',
+  )
 }
 
 function unescaped(text: string): string {

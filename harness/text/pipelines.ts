@@ -9,6 +9,8 @@ export interface Range {
 export interface Stage extends Range {
   /** the word after its `sh -c` */
   script?: Range | undefined
+  /** its arguments, unless it is a compound command */
+  words: Range[]
 }
 
 /** Leaves out what `|| true` follows, because that may fail. Finds none in a script that a shell could not parse. */
@@ -74,7 +76,8 @@ class ScriptReader {
         const inner: string | undefined = isCommand || token === '(' ? closers.get(token) : undefined
         if (inner !== undefined && !this.readList(inner)) return false
         if (isCommand && token === '[[') this.#take(/.*?\s\]\]/sy)
-        stage = { start, ...stage, end: this.#at }
+        stage = { start, words: [], ...stage, end: this.#at }
+        if (!isCommand && inner === undefined) stage.words.push({ start, end: this.#at })
         // Backticks would take the backslashes out of a rewritten script.
         if (!this.#isInBackticks && runsScript.test(this.#script.slice(stage.start, start)))
           stage.script ??= { start, end: this.#at }

@@ -1,7 +1,7 @@
 // Keeps a user's shell script from hiding a failure, in an earlier line or in an earlier part of a pipeline.
 import { quote } from '../access.ts'
 import { mayQuoteNext, notingLines, unquoted } from './failed-line.ts'
-import { heedingPipes, reportingPipes, watchingPipes } from './watched-pipes.ts'
+import { heedingPipes, refusalOf, reportingPipes, watchingPipes } from './watched-pipes.ts'
 
 export interface Strictness {
   /** standard error gets a note for `failedLineIn` */
@@ -33,7 +33,8 @@ const unlessPipeClosed = 'code=$?; [ $code = 141 ] || exit $code'
 
 /** For a command whose exit code is its answer. `status | tail` asks nothing, so its answer is that of `status`. */
 export function ableToFail(command: string): string {
-  return !hasLines(command) && endsInFilter(command) ? failingWithPipelines(command) : watchingPipes(command)
+  const asksNothing = !hasLines(command) && endsInFilter(command)
+  return asksNothing ? (refusalOf(command) ?? failingWithPipelines(command)) : watchingPipes(command)
 }
 
 /** Whether a line ends in a program that succeeds on any input. */

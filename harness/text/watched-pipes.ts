@@ -2,8 +2,8 @@
 //
 // `pipefail` cannot do that: dash lacks it, `!` turns its failure into a yes, and `test $(a | b)` ignores it.
 import { quote } from '../access.ts'
-import { withInnerScript } from './inner-script.ts'
-import { pipelinesIn } from './pipelines.ts'
+import { textOfWord, withInnerScript } from './inner-script.ts'
+import { pipelinesIn, type Range } from './pipelines.ts'
 
 /** What such a script prints on standard error when it exits 125 instead of 0. */
 export const failedBeforePipe = 'a command before a pipe failed (if it may, write `{ COMMAND || true; } | ...`)'
@@ -11,7 +11,19 @@ export const failedBeforePipe = 'a command before a pipe failed (if it may, writ
 /** The script exits 125, which is unknown, instead of 0 if a command before a pipe has failed. Its "no" stands. */
 export function watchingPipes(script: string): string {
   const reporting = reportingPipes(script)
-  return reporting === script ? script : heedingPipes(reporting)
+  return refusalOf(script) ?? (reporting === script ? script : heedingPipes(reporting))
+}
+
+/**
+ * What runs instead of a script that hands a pipeline to another program, as in `ssh HOST 'a | b -c'`. That program may
+ * have no POSIX shell behind it, so the pipeline cannot be rewritten. The answer is always unknown, so that the trial
+ * on the healthy cluster finds it.
+ */
+export function refusalOf(script: string): string | undefined {
+  if (!hasHiddenPipe(script, true)) return undefined
+  const why =
+    "a pipe in quotes hides a failure: write `PROGRAM 'A' | B`, or `PROGRAM '{ A || true; } | B'` if A may fail"
+  return `echo ${quote(why)} >&2; exit 125`
 }
 
 /** Runs a script that contains the result of `reportingPipes`, perhaps for another shell. */
@@ -46,6 +58,32 @@ export function reportingPipes(script: string): string {
     .reduce((done, { start, end, text }) => done.slice(0, start) + text + done.slice(end), script)
   return `${report}; ${reporting}`
 }
+
+function hasHiddenPipe(script: string, isWatched: boolean): boolean {
+  const textOf = ({ start, end }: Range): string => script.slice(start, end)
+  return pipelinesIn(script).some(stages =>
+    stages.some((stage, index) => {
+      const next = stages[index + 1]
+      const mayFail = beforePipe(textOf(stage)) && !/\|\|\s*(?:true|:)[\s;]*[})]$/.test(textOf(stage))
+      if (!isWatched && next && mayFail && takesInput.test(textOf(next))) return true
+      return stage.words.some(word => {
+        const [written, text] = [textOf(word), textOfWord(textOf(word))]
+        const isRewritten = word.start === stage.script?.start && withInnerScript(written, () => '') !== undefined
+        // The pipes of a substitution belong to this script.
+        const isScript =
+          text !== written && written.replaceAll(/'[^']*'|\\.|(\$\(.*\)|`.*`)/gs, keptUnlessSubstituted).includes('|')
+        return isScript && hasHiddenPipe(text, isWatched && isRewritten)
+      })
+    }),
+  )
+}
+
+function keptUnlessSubstituted(part: string, substitution?: string): string {
+  return substitution === undefined ? part : ''
+}
+
+/** A program with an option or a quoted argument, or `grep WORD`. Patterns, SQL and jq's filters look different. */
+const takesInput = /^(?:[a-z/][\w./-]*\s+(?:--?\w|['"])|[efp]?grep\s)/
 
 /** No signal leaves `sudo -u` or a container, so an inner script reports by exiting 121 for yes, or 122 for no. */
 function exitingWithReport(script: string): string {

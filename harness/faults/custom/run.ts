@@ -19,7 +19,7 @@ import {
 } from './parameters.ts'
 import { answerOfExit } from '../../text/no-answer.ts'
 import { ableToFail, endsInFilter } from '../../text/strict-script.ts'
-import { watchingPipes } from '../../text/watched-pipes.ts'
+import { refusalOf, watchingPipes } from '../../text/watched-pipes.ts'
 import { baselineOf, differenceFrom } from '../baseline.ts'
 import { whyBlind, whyNotOwn, type Reading } from '../own-change.ts'
 import { isFamiliar } from './familiar.ts'
@@ -206,6 +206,8 @@ function asSource(called: Field, step: FaultSource, { fault, node, context }: Ai
 function scriptOf(field: Field, source: Omit<FaultSource, 'on' | 'negated'>): string {
   const { command = '', exitCode } = source
   const isWatched = field !== 'inject' && field !== 'undo' && exitCode === undefined
+  // A refusal must never take the place of an undo.
+  if (!isWatched && refusalOf(command) !== undefined) return command
   if (!expectsText(source) && (isWatched || endsInFilter(command))) return ableToFail(command)
   return isWatched ? watchingPipes(command) : command
 }

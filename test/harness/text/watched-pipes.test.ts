@@ -4,8 +4,9 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
 import { describe, expect, test } from 'vitest'
+import { inShell } from '../../../harness/faults/custom/run.ts'
 import { ableToFail } from '../../../harness/text/strict-script.ts'
-import { reportingPipes } from '../../../harness/text/watched-pipes.ts'
+import { refusalOf, reportingPipes } from '../../../harness/text/watched-pipes.ts'
 
 async function ran(shell: string, script: string): Promise<{ code: number; stdout: string }> {
   const child = spawn(shell, ['-c', script], { detached: true, stdio: ['ignore', 'pipe', 'ignore'] })
@@ -56,6 +57,17 @@ describe.concurrent.each(['/bin/sh', '/bin/bash'].filter(existsSync))('in %s', s
     [`${apart} sh -c '${down} | wc -l' | grep -q .`, unknown],
     [`code=3; ${apart} sh -c "(echo primary; exit $code) | grep -q 'primary'"`, unknown],
     [`sh -c '${degraded} | grep -q primary' || true`, yes],
+    [`via() { sh -c "$2"; }; ! via host '${down} | grep -q standby'`, unknown],
+    [`via() { sh -c "$2"; }; via host "sh -c 'false|wc -l'" | tail -1`, unknown],
+    [`via() { sh -c "$2"; }; via host '${up}' | grep -q primary`, yes],
+    [`via() { sh -c "$2"; }; via host '{ ${degraded} || true; } | grep -q primary'`, yes],
+    [`eval '${degraded} | grep primary'`, unknown],
+    [`exec sh -c '${degraded} | grep -q primary'`, unknown],
+    [`sh -c "$(echo false) | awk '{ exit 1 }'"`, unknown],
+    [`sh -c "eval 'false | wc -l'"`, unknown],
+    [`${up} | grep -qE 'primary|yes|not ready'`, yes],
+    [`: '.a[] | select(.b == "c") | length > 0' 'show ha | include up' "a || ' b'" 'up | sync'`, yes],
+    [`test "$(${up} | grep -c "primary")" = 1`, yes],
     ['yes | grep -q y', yes],
     ['yes | head -1 | grep -q y', yes],
     ['! yes | grep -q y', no],
@@ -77,3 +89,10 @@ describe.concurrent.each(['/bin/sh', '/bin/bash'].filter(existsSync))('in %s', s
     expect(await ran(shell, ableToFail(script))).toEqual(await ran(shell, script))
   })
 })
+
+test.for(['a | grep -q b', 'a | jq -e .b', 'a | grep b | tail -1', `sudo sh -c 'a | wc -l' | grep -q 0`])(
+  'the watched form of %j is not refused, as a custom fault passes it on',
+  script => {
+    expect(refusalOf(inShell(ableToFail(script)))).toBeUndefined()
+  },
+)
