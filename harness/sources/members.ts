@@ -1,4 +1,5 @@
-// The healthy cluster is the reference: after the recovery, a check must select as many values as before the fault.
+// The healthy cluster is the reference: after the recovery, a check must select the members that it did before the fault.
+import type { TargetNode } from '../target/target.ts'
 import { hasComparison, onlyExcludes } from '../values/exact-read.ts'
 import { sayNames } from '../values/selection.ts'
 import { selectionOf } from './exact.ts'
@@ -10,23 +11,41 @@ interface Reference {
   faults: number
   /** the names of the values, by the node that showed them */
   members: Map<string, string[]>
+  /** the words of those outputs and names */
+  words: Set<string>
 }
 
-/** Numbers are compared, and not names, because a failover gives each role to another node. */
+/**
+ * A failover gives each role to another node, so a member may give way to a node, or to another one that the healthy
+ * cluster showed. A duplicate or a stranger does not replace it.
+ */
 export class Members {
   readonly #references = new Map<string, Reference>()
+  /** finds a node's name or address, also in `slot_db_1` or `db-1.example.com:5432` */
+  readonly #node: RegExp
+
+  constructor(nodes: readonly Pick<TargetNode, 'name' | 'addresses'>[]) {
+    const names = nodes.flatMap(({ name, addresses }) => [name.replace(/\.\D.*/, ''), ...Object.values(addresses)])
+    const patterns = names.map(name => name.split(/[-_]/).map(RegExp.escape).join('[-_]?'))
+    this.#node = new RegExp(`(?<![a-z\\d])(?:${patterns.join('|')})(?![a-z\\d])`, 'i')
+  }
 
   /** Give it only answers from a time without an active fault, and the number of `faults` so far. */
   remember(source: NamedCheck, answers: Answer[], faults: number): void {
-    if (!judgesEachValue(source) || !answers.every(({ answer }) => answer)) return
-    const reference = this.#references.getOrInsert(keyOf(source), { faults, members: new Map() })
-    if (reference.faults === faults) for (const one of answers) reference.members.set(one.where, membersIn(source, one))
+    if (!keepsMembers(source) || !answers.every(({ answer }) => answer)) return
+    const reference = this.#references.getOrInsert(keyOf(source), { faults, members: new Map(), words: new Set() })
+    if (reference.faults !== faults) return
+    for (const one of answers) {
+      const members = membersIn(source, one)
+      reference.members.set(one.where, members)
+      for (const word of wordsIn([one.output.text, ...members].join('\n'))) reference.words.add(word)
+    }
   }
 
-  /** Rejects each good answer that has fewer values than the same read had before one of the `faults`. */
+  /** Rejects each good answer that lacks a member that the same read had before one of the `faults`. */
   required(source: NamedCheck, answers: Answer[], faults: number): Answer[] {
     const reference = this.#references.get(keyOf(source))
-    if (!reference || reference.faults === faults || source.count !== undefined) return answers
+    if (!reference || reference.faults === faults || !keepsMembers(source)) return answers
     if (!answers.every(({ answer }) => answer)) return answers
     // A primary may list more than a standby does, so each list is compared with that of the same rank.
     const before = [...reference.members.values()].toSorted((a, b) => a.length - b.length)
@@ -35,18 +54,31 @@ export class Members {
     return answers.map((one, at) => {
       const members = now[at]!
       const earlier = before[now.length > before.length ? 0 : ranked.indexOf(members)] ?? []
-      if (members.length >= earlier.length) return one
+      // With a `count`, the step itself says how many there must be.
+      const wanted = source.count === undefined ? earlier : earlier.slice(0, members.length)
+      const known = new Set(members.filter(member => this.#isKnown(member, reference.words)))
+      const areFewer = members.length < wanted.length
+      if (!areFewer && known.size >= new Set(wanted).size) return one
       const problem =
         `showed ${sayMembers(members)}, but before the fault the check selected ${sayMembers(earlier)}. ` +
-        `If the number may vary, add \`count: at least ${onlyExcludes(source) ? 0 : 1}\``
+        `If they may vary, set \`count: at least ${onlyExcludes(source) ? 0 : 1}\``
+      // Any name but a node's may be that of a session or process, which is new after a restart.
+      const isLost = areFewer || earlier.some(member => !members.includes(member) && this.#node.test(member))
       // A list of which only bad values are named may be one of alarms, which come and go.
-      return { ...one, answer: onlyExcludes(source) ? null : false, problem }
+      return { ...one, answer: isLost && !onlyExcludes(source) ? false : null, problem }
     })
+  }
+
+  #isKnown(member: string, words: Set<string>): boolean {
+    const parts = member.split(/[\s,=]+/)
+    return parts.every(part => this.#node.test(part) || wordsIn(part).every(word => words.has(word)))
   }
 }
 
-export function judgesEachValue(source: NamedCheck): boolean {
-  return hasComparison(source) || (source.extract !== undefined && source.expect !== undefined)
+/** Whether it judges each value, and has no `count` that lets their number vary. */
+export function keepsMembers(source: NamedCheck): boolean {
+  const judgesEach = hasComparison(source) || (source.extract !== undefined && source.expect !== undefined)
+  return judgesEach && /^(?:exactly )?\d+$/.test(source.count ?? '0')
 }
 
 function keyOf({ on: _on, when: _when, count: _count, timeout: _timeout, ...read }: NamedCheck): string {
@@ -54,9 +86,15 @@ function keyOf({ on: _on, when: _when, count: _count, timeout: _timeout, ...read
 }
 
 function membersIn(source: NamedCheck, { exact, output, place }: Answer): string[] {
-  const places = (exact ?? selectionOf(source, output, place)).values.map(value => value.place)
+  const { values } = exact ?? selectionOf(source, output, place)
+  // A position in a list is no name.
+  const places = values.map(value => value.place.replaceAll(/\[\d+\]/g, '[*]'))
   // One cell may have several colours or titles.
   return source.attribute ? [...new Set(places)] : places
+}
+
+function wordsIn(text: string): string[] {
+  return text.match(/\d+(?:\.\d+){3}|[\p{L}\p{N}_-]+/gu) ?? []
 }
 
 function sayMembers(names: string[]): string {

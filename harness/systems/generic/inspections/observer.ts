@@ -19,7 +19,7 @@ import { confirmed, finalAfter } from '../../../sources/confirmed.ts'
 import { ItemWatch } from './item-watch.ts'
 import type { Moment, NamedCheck, Source } from '../../../sources/keys.ts'
 import { answersAt, lookAtCheck, placesFor } from './named-check.ts'
-import { judgesEachValue, Members } from '../../../sources/members.ts'
+import { keepsMembers, Members } from '../../../sources/members.ts'
 import type { Answer } from '../../../sources/note.ts'
 import { readLimitS } from '../../../sources/output.ts'
 import { isOnEachNode, momentsOf } from '../../../sources/placeholders.ts'
@@ -36,12 +36,13 @@ export class Inspector implements Observer {
   readonly #items: ItemWatch[]
   /** `MOMENT NAME` of each check that was asserted */
   readonly #asserted = new Set<string>()
-  readonly #members = new Members()
+  readonly #members: Members
   /** the last assertion on a page */
   #lastOnPage: Promise<unknown> = Promise.resolve()
 
   constructor(parts: ObserverParts<GenericTarget>, status?: Status) {
     this.#parts = parts
+    this.#members = new Members(parts.access.target.nodes)
     this.#sources = new Sources(parts.access, parts.browser, status, key => limitSOf(key, parts.calibrated))
     const shared = { ...parts, sources: this.#sources, expect: this.#expect.bind(this) }
     this.#items = syncedItemsOf(parts.access.target).map(([name, item]) => new ItemWatch(name, item, shared))
@@ -52,7 +53,7 @@ export class Inspector implements Observer {
     await this.#inspect('before', reach)
     // In turn, because pages share one browser.
     for (const [name, check] of this.#checksAt('after'))
-      if (judgesEachValue(check) && check.count === undefined && !momentsOf(check).includes('before'))
+      if (keepsMembers(check) && !momentsOf(check).includes('before'))
         await this.#rememberMembers(name, check, reach).catch(() => undefined)
   }
 

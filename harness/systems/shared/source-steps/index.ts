@@ -79,12 +79,13 @@ export class Steps implements SourceSteps {
   /** by the variable of each remembered value */
   readonly #origins: Record<string, Origin> = {}
   readonly #secrets = new Set<string>()
-  readonly #members = new Members()
+  readonly #members: Members
   readonly #remembered = new Map<Remembered, { reader: StepReader; value: Value | undefined; isToken: boolean }>()
 
   constructor(driver: StepCluster, parts: StepParts) {
     this.#driver = driver
     this.#parts = parts
+    this.#members = new Members(driver.cluster.target.nodes)
     this.unique = parts.unique
     this.#variables = { HAYWIRE_UNIQUE: parts.unique }
   }
