@@ -254,6 +254,12 @@ export function checksOn(target: Target, scenario: ScenarioChecks): string[] {
   return obstaclesOn(target, scenario).flatMap(([check, why]) => (why ? [] : check))
 }
 
+/** Those of them whose pass counts as not checked, each with the reason. `addresses` were seen on the nodes. */
+export function unprovableOn(target: Target, scenario: ScenarioChecks, addresses: string[] = []): [string, string][] {
+  const judged = checksOn(target, scenario)
+  return [...(systemOf(target).unprovableChecks?.(target, addresses) ?? [])].filter(([check]) => judged.includes(check))
+}
+
 /** The scenario's exemptions from checks that would otherwise be judged on this target. */
 export function exemptionsOn(target: Target, { exemptions = [], ...scenario }: ScenarioChecks): Exemption[] {
   const possible = checksOn(target, { ...scenario, promises: exemptions.map(({ check }) => check) })

@@ -1,6 +1,6 @@
 // No scenario starts unless the target, the test plan, the preset or the vendor limits each of its outages.
 import { displayId } from '../../harness/history/stored-ids.ts'
-import { limitsFor, type Scenario } from '../../harness/scenario/scenario.ts'
+import { limitsFor, nobodyStates, otherOutages, type Scenario } from '../../harness/scenario/scenario.ts'
 import { checksWithoutLimit } from '../../harness/scenario/unlimited.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
@@ -28,7 +28,12 @@ export function whyUnlimited(target: Target, scenarios: Scenario[]): string | un
 function lacksLimit(target: Target, scenario: Scenario): boolean {
   if (scenario.byHand || scenario.checksNeedingFault) return false
   const judged = checksOn(target, scenario)
-  return [scenario, ...(scenario.variants ?? [])]
-    .flatMap(({ bounds }) => checksWithoutLimit(limitsFor({ ...scenario, bounds }, target)))
-    .some(check => judged.includes(check))
+  const applied = systemOf(target).checks.flatMap(({ name, bounds }) => (judged.includes(name) ? bounds : []))
+  return [scenario, ...(scenario.variants ?? [])].some(({ bounds }) => {
+    const limits = limitsFor({ ...scenario, bounds }, target)
+    return (
+      checksWithoutLimit(limits).some(check => judged.includes(check)) ||
+      otherOutages.some(name => applied.includes(name) && limits.boundSources[name]?.startsWith(nobodyStates))
+    )
+  })
 }

@@ -4,7 +4,15 @@ import type { LimitValues } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
 import { limitsFor, hostCrowded, hostCrowdedByContainers, type Scenario } from '../../harness/scenario/scenario.ts'
 import { hasContainers } from '../../harness/target/target.ts'
-import { asksFor, exemptionsOn, checksOn, inapplicableOn, lackingFor, unseenOn } from '../catalogue/capabilities.ts'
+import {
+  asksFor,
+  exemptionsOn,
+  checksOn,
+  inapplicableOn,
+  lackingFor,
+  unprovableOn,
+  unseenOn,
+} from '../catalogue/capabilities.ts'
 import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
 import { mayDifferIn } from './state-snapshots.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
@@ -13,7 +21,7 @@ import { checksOutOfScope } from '../catalogue/test-plan/scope.ts'
 
 export function announce(
   scenario: Scenario,
-  { context, system, history }: Session,
+  { context, system, history, nodeAddresses }: Session,
   steadyMs: number,
 ): { checks: string[]; limits: LimitValues } {
   const { target, without } = context
@@ -24,12 +32,14 @@ export function announce(
   const { bounds, boundSources } = limitsWith(scenario.bounds)
   const inapplicable = inapplicableOn(target, scenario)
   const outOfScope = checksOutOfScope(target, scenario)
-  const unseen = [...unseenOn(target, scenario)].map(([check, why]) => ({
-    check,
-    why,
-    ...(outOfScope.includes(check) && { outOfScope: true as const }),
-    ...(!scenario.promises.includes(check) && { needsFault: true as const }),
-  }))
+  const unseen = [...unseenOn(target, scenario), ...unprovableOn(target, scenario, nodeAddresses)].map(
+    ([check, why]) => ({
+      check,
+      why,
+      ...(outOfScope.includes(check) && { outOfScope: true as const }),
+      ...(!scenario.promises.includes(check) && { needsFault: true as const }),
+    }),
+  )
   const checks = checksOn(target, scenario).filter(check => !without.includes(check))
   const exemptions = exemptionsOn(target, scenario).filter(({ check }) => !without.includes(check))
   const { badNews, expected } = system.log?.(target).lists ?? { badNews: [], expected: [] }

@@ -18,9 +18,10 @@ export async function earlierLeftovers(session: Session, signal: AbortSignal): P
   await recordNodeState({ access, history, target, residue: system.residue, at: 'before', signal })
   const found = readHistory(historyPath, { after }).flatMap(event =>
     event.type === 'sample' && event.probe === 'residue' && event.value !== undefined
-      ? [{ node: event.node ?? '', ours: (event.value as NodeState).ours }]
+      ? [{ node: event.node ?? '', ...(event.value as NodeState) }]
       : [],
   )
+  session.nodeAddresses = found.flatMap(({ addresses }) => addresses.map(address => address.replace(/\/\d+$/, '')))
   const why = sayLeftovers(found, target.name)
   if (why === undefined && found.length === target.nodes.length) clean.add(session)
   return why

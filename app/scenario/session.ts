@@ -25,6 +25,8 @@ export interface Session {
   ownership?: Ownership
   /** the node that was primary before the run's first fault */
   activeAtFirst: string | undefined
+  /** the addresses that the nodes had before the first fault, including floating ones */
+  nodeAddresses?: string[]
   /** the cluster has been healthy in this run, so the target's status commands can succeed */
   wasHealthy?: true
   /** a case by hand has waited for the cluster to be healthy */

@@ -13,23 +13,16 @@ export interface EndpointCaveat {
 }
 
 const wording = {
-  'connection-only': ['only TCP connections are counted', 'add `send` and `expect`, or use a `command`'],
   'status-only': ['only the HTTP status is checked', 'add `expect`'],
   // Only a stored run has such an endpoint.
   'any-reply': ['any reply counts as service', 'add `expect`'],
-  'ping-only': [
-    'a ping shows only that the address answers, not that a service works',
-    'add an endpoint that clients use',
-  ],
   'through-jump-host': ['probed through the jump host', 'add `via: direct` if this host can reach it'],
   'new-connections-only': ['keep-alive connections are not checked', 'set `keepAlive: true`'],
 } as const
 
 const weakEvidence: Partial<Record<EndpointEvidence, EndpointCaveat['name']>> = {
-  connection: 'connection-only',
   status: 'status-only',
   reply: 'any-reply',
-  ping: 'ping-only',
 }
 
 /** The caveats of each endpoint that the run event names, once for an endpoint that every node has. */
@@ -39,7 +32,7 @@ export function endpointCaveats(view: Pick<ScenarioView, 'run'>): EndpointCaveat
 
 /** Whether no endpoint has a command or a condition on its answer. */
 export function checksNoContent(view: Pick<ScenarioView, 'run'>): boolean {
-  return endpointsOf(view).every(({ evidence = 'connection' }) => evidence in weakEvidence)
+  return endpointsOf(view).every(({ evidence = 'connection' }) => evidence !== 'content' && evidence !== 'command')
 }
 
 export function endpointCaveatsOf(endpoints: NotedEndpoint[]): EndpointCaveat[] {

@@ -55,6 +55,15 @@ export const noOutage: Limit = {
   source: 'no outage is allowed; a client retransmits a lost packet after 1 s, and again 2 s later (RFC 6298)',
 }
 
+/** The outages of other clients than those of the endpoints. Without a limit of its own, each has the outage limit. */
+export const otherOutages = ['endpointsMs', 'vmRestartMs']
+
+/** The limit for a recovery, which interrupts no client, unless the target file sets another. */
+export const eventualRecovery: Limit = {
+  limit: defaultTimeoutMs,
+  source: "Haywire's default, which allows for a boot and for catching up",
+}
+
 /** The default for limits that detect split brain, where the usual ten minutes would be far too lenient. */
 export const noMoment: Limit = {
   limit: 60_000,
@@ -157,11 +166,14 @@ export function limitsFor(
     limits[name] = limit
     boundSources[name] = source
   }
+  const isUnstated = (name: string): boolean => boundSources[name]?.startsWith(nobodyStates) ?? false
+  const ofVendor = isUnstated('outageMs') ? undefined : limits.outageMs
+  const { outageMs = ofVendor } = layered.bounds
   // Writes without a limit of their own need the outage limit, also in a scenario that interrupts nothing else.
-  const { outageMs } = layered.bounds
-  if (boundSources.writeStallMs?.startsWith(nobodyStates) && !('outageMs' in own) && outageMs !== undefined) {
-    limits.writeStallMs = outageMs
-    boundSources.writeStallMs = setByOutage
+  for (const name of [...otherOutages, ...('outageMs' in own ? [] : ['writeStallMs'])].filter(isUnstated)) {
+    if (outageMs === undefined) break
+    limits[name] = outageMs
+    boundSources[name] = 'outageMs' in layered.bounds ? setByOutage : "the vendor's outage limit"
   }
   for (const name of Object.keys(statedLimits)) boundSources[name] = setByScenario
   return { bounds: { ...limits, ...statedLimits }, boundSources }
@@ -183,6 +195,7 @@ function realLimit(name: string, { real, limit, source }: ScenarioLimit, workloa
   }
   if (real) return real
   if (name === 'readGapMs' || name === 'recoveryGapMs') return noOutage
+  if (name === 'convergenceMs') return { ...eventualRecovery, limit: Math.max(limit, eventualRecovery.limit) }
   // `hostLateMs` limits the test host, not the product, so it is the same for every cluster.
   if (!name.endsWith('Ms') || name === 'hostLateMs') return { limit, source }
   return { limit: Math.max(limit, defaultTimeoutMs), source: nobodyStates }

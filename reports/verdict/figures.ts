@@ -78,7 +78,7 @@ export function exemptionOf(begin: ScenarioHead['begin']): Pick<InScenario, 'exe
 }
 
 /** If no limit is set, the history records a default timeout in its place, which must not be shown as a limit. */
-export function hasNoLimit({ begin }: ScenarioHead, name: string): boolean {
+function hasNoLimit({ begin }: ScenarioHead, name: string): boolean {
   return begin?.boundSources?.[name]?.startsWith(nobodyStates) ?? false
 }
 

@@ -10,7 +10,6 @@ import type { Glossary, GlossaryCheck } from '../glossary.ts'
 import { count, sayFirst } from '../say.ts'
 import { uncheckedDurability } from './durability.ts'
 import { withTitles } from './check-titles.ts'
-import { hasNoLimit } from './figures.ts'
 import type { ObservedScenario } from './observed.ts'
 import { topicIn, topicsOf } from './topics.ts'
 import type { CheckVerdict } from './recorded.ts'
@@ -162,8 +161,6 @@ export function scopeOf(
   if (!view) return countedScope(verdicts, [])
   const checks = checksFor(view, glossary)
   const where = view.scenario === undefined ? {} : { scenario: view.scenario }
-  const { convergences = [] } = view.measures
-  const recoveryMs = hasNoLimit(view, 'convergenceMs') ? Math.max(0, ...convergences.map(({ ms }) => ms ?? 0)) : 0
   const { neverPrimary } = view
   const sparedProxies = sparedProxiesIn(view)
   // An assertion that names a check has it judged in any case.
@@ -186,7 +183,6 @@ export function scopeOf(
     ...(exemptions.length > 0 && { exemptions: withTitles(exemptions, checks) }),
     caveats: [
       ...view.caveats,
-      ...(recoveryMs > 0 ? ['no limit set for the time from a heal to a healthy cluster'] : []),
       ...(view.outline.some(event => event.type === 'step' && event.repeated) ? [watchedOnce] : []),
     ],
   }

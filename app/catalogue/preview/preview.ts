@@ -3,7 +3,7 @@ import type { TestPlanEvent, ExpectedFailure } from '../../../harness/history/hi
 import { displayId, displayIds } from '../../../harness/history/stored-ids.ts'
 import { afterBootOf } from '../../../harness/leases/after-boot.ts'
 import { attendedLength } from '../../../harness/leases/limits.ts'
-import { limitsFor, nobodyStates, setByPreset } from '../../../harness/scenario/scenario.ts'
+import { limitsFor, nobodyStates, otherOutages, setByPreset } from '../../../harness/scenario/scenario.ts'
 import { saySource } from '../../../harness/source.ts'
 import type { PlannedCommand } from '../../../harness/systems/contract/system.ts'
 import { systemOf } from '../../../harness/systems/index.ts'
@@ -12,7 +12,7 @@ import { addressOf, type Target, type TargetNode } from '../../../harness/target
 import { formatAmount } from '../../../harness/units.ts'
 import { count } from '../../../reports/say.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
-import { exemptionsOn, checksOn, unseenOn } from '../capabilities.ts'
+import { exemptionsOn, checksOn, unprovableOn, unseenOn } from '../capabilities.ts'
 import type { CatalogueEntry } from '../catalogue.ts'
 import { ClusterUsedInDryRun } from '../dry-run.ts'
 import { needingPerson } from '../needs-person.ts'
@@ -161,11 +161,12 @@ function damageBy({ destroys, needs }: CatalogueEntry): string {
   return `${damage}. That cannot be undone.`
 }
 
-/** The outage limit, and the others that the user or a preset has set. */
+/** The limits of outages and of the recovery, and the others that the user or a preset has set. */
 function limitsOf(target: Target, scenario: CatalogueEntry): string[] {
   const { bounds: limits, boundSources: sources } = limitsFor(scenario, target)
+  const always = ['outageMs', ...otherOutages, 'convergenceMs']
   return Object.entries(limits)
-    .filter(([id]) => (id === 'outageMs' || id in target.bounds) && !sources[id]?.startsWith(nobodyStates))
+    .filter(([id]) => (always.includes(id) || id in target.bounds) && !sources[id]?.startsWith(nobodyStates))
     .map(
       ([id, limit]) =>
         `${limitName(id)} ${formatAmount(limit, limitUnit(id))}${sources[id] === setByPreset ? ' from the preset' : ''}`,
@@ -177,14 +178,17 @@ function checksOf(
   scenario: CatalogueEntry,
   without: string[],
 ): Pick<ScenarioPreview, 'checks' | 'notChecked' | 'exemptions'> {
-  const unchecked = unseenOn(target, scenario)
+  const unchecked = new Map([...unseenOn(target, scenario), ...unprovableOn(target, scenario)])
   const { checked = [], disabled = [] } = Object.groupBy(checksOn(target, scenario), check =>
     without.includes(check) ? 'disabled' : 'checked',
   )
   for (const check of disabled) unchecked.set(check, 'of --without')
   const byReason = Map.groupBy(unchecked.keys(), check => unchecked.get(check) ?? '')
   return {
-    checks: displayIds('check', checked),
+    checks: displayIds(
+      'check',
+      checked.filter(check => !unchecked.has(check)),
+    ),
     notChecked: Array.from(byReason, ([why, checks]) => ({ checks: displayIds('check', checks), why })),
     exemptions: exemptionsOn(target, scenario)
       .filter(({ check }) => !without.includes(check))

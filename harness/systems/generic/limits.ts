@@ -3,6 +3,7 @@
 import { briefFaultMs } from '../../checks/tolerances/outages.ts'
 import { atLeast } from '../../time/duration.ts'
 import {
+  eventualRecovery,
   limitsFor,
   noMoment,
   nobodyStates,
@@ -19,7 +20,7 @@ export const limits = {
   outageMs: unstated,
   recoveryGapMs: stated(noOutage),
   writeStallMs: unstated,
-  convergenceMs: unstated,
+  convergenceMs: eventualRecovery,
   giveUpMs: unstated,
   toldMs: unstated,
   stepDownMs: stated({ limit: 0, source: 'two primaries are a split brain if both can act' }),

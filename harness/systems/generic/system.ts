@@ -1,6 +1,7 @@
 // The generic cluster: a system that is defined entirely by its target file.
 import { join } from 'node:path'
 import { rehearsedLoad, systemWith } from '../contract/system.ts'
+import { unprovableChecks } from './bare-endpoints.ts'
 import { capabilities } from './capabilities.ts'
 import { namingEdits } from './checks/edits.ts'
 import { doubtingFlickers } from './checks/flickers.ts'
@@ -60,6 +61,7 @@ export const generic = systemWith<GenericDriver, GenericTarget>({
   calibrate,
   diagnose,
   nodeHealth,
+  unprovableChecks,
   residue: nodeState,
   unmetPreconditions,
   log: productLog,

@@ -4,7 +4,7 @@ import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { requireOutageLimits } from '../../../app/catalogue/outage-limits.ts'
 import { openTarget } from '../../../app/targets/open-target.ts'
 import { startable } from '../../../app/targets/twins.ts'
-import { limitsFor } from '../../../harness/scenario/scenario.ts'
+import { limitsFor, nobodyStates } from '../../../harness/scenario/scenario.ts'
 import type { Target } from '../../../harness/target/target.ts'
 
 const all = await catalogue()
@@ -40,4 +40,17 @@ test('writes have the outage limit in a scenario that interrupts nothing else', 
   const real = realOf('ssm-twin', { outageMs: 30_000 })
   const onlyWrites = scenariosOf(real).filter(({ bounds }) => bounds.writeStallMs && !bounds.outageMs)
   expect(new Set(onlyWrites.map(one => limitsFor(one, real).bounds.writeStallMs))).toEqual(new Set([30_000]))
+})
+
+test.each([
+  ['expressway-twin', 'endpointsMs', { outageMs: 30_000 }, 'your outage limit'],
+  ['zstack-twin', 'vmRestartMs', { outageMs: 30_000 }, 'your outage limit'],
+  ['zstack-twin', 'vmRestartMs', { outageMs: 30_000, vmRestartMs: 90_000 }, 'the target file'],
+  ['zstack-twin', 'vmRestartMs', {}, "the vendor's outage limit"],
+  ['ssm-twin', 'convergenceMs', {}, "Haywire's default, which allows for a boot and for catching up"],
+])('on a real cluster like %s, %s with %j comes from %s', (name, limit, bounds, source) => {
+  const real = realOf(name, bounds)
+  const sources = scenariosOf(real).flatMap(one => limitsFor(one, real).boundSources[limit] ?? [])
+  expect(sources).toContain(source)
+  expect(sources).not.toContain(nobodyStates)
 })

@@ -168,3 +168,12 @@ test('a suite opens with a table, one total and what is left out, and refers bac
   expect(lines.filter(line => /total|^workload: /.test(line))).toHaveLength(2)
   expect(lines).toContain('  fault   on db-1: power off db-1 (as in any/primary-power-loss)')
 })
+
+test('a bare port leaves the outage not checked, and the recovery has a limit', async () => {
+  const limits = { outage: '30s' }
+  const bare = await planOf('primary-power-loss', { limits })
+  expect(bare).toMatch(/an\s+open\s+port\s+does\s+not\s+show/)
+  expect(bare).toMatch(/convergence\s+10\s?min/)
+  const endpoints = { sql: { url: 'tcp://192.0.2.10:5432', expect: 'ready' } }
+  expect(await planOf('primary-power-loss', { limits, endpoints })).not.toMatch(/open\s+port/)
+})

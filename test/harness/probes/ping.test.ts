@@ -4,10 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import { readTargetText } from '../../../app/targets/target-file.ts'
-import { endpointCaveatsOf } from '../../../harness/endpoints/caveats.ts'
 import { ping } from '../../../harness/probes/ping.ts'
 import { endpointTrials } from '../../../harness/systems/generic/endpoint-trials.ts'
-import { notedEndpoints } from '../../../harness/systems/generic/noted-endpoints.ts'
+import { unprovableChecks } from '../../../harness/systems/generic/bare-endpoints.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { missingPrograms } from '../../../scripts/test-programs.ts'
 
@@ -20,12 +19,20 @@ function targetWith(endpoint: string): GenericTarget {
   return readTargetText(Buffer.from(file), 'lab.yaml') as GenericTarget
 }
 
-test.skipIf(noPing)('an address that answers is served, with the caveat that this proves little', async () => {
+test.skipIf(noPing)('an address that answers is served', async () => {
   const target = targetWith('ping://127.0.0.1')
   expect(await endpointTrials(target)[0]!.whyClosed()).toBeUndefined()
-  expect(endpointCaveatsOf(notedEndpoints(target)).map(({ says }) => says)).toEqual([
-    'endpoint vip: a ping shows only that the address answers, not that a service works',
-  ])
+})
+
+test.for([
+  ['ping://192.0.2.10', 3],
+  ['ping://gateway.test', 3],
+  ['tcp://198.51.100.80:22', 3],
+  ['ping://198.51.100.80', 0],
+  ['http://192.0.2.10/', 0],
+  ['{ url: "tcp://192.0.2.10:22", expect: SSH }', 0],
+] as const)('if a node has 192.0.2.10, %s leaves %i checks without a pass', ([endpoint, count]) => {
+  expect(unprovableChecks(targetWith(endpoint), ['192.0.2.10']).size).toBe(count)
 })
 
 test('a host without ping is told what to install', async () => {

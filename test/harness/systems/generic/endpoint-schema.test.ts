@@ -51,7 +51,7 @@ test('secrets are redacted, and reach no plan, history, written file or client m
 })
 
 test.each([
-  ['"tcp://NODE:5432"', 'tcp://NODE:5432', ['connection-only']],
+  ['"tcp://NODE:5432"', 'tcp://NODE:5432', []],
   ['"http://NODE/"', 'http://NODE/', ['status-only']],
   ['"udp://NODE:53"', 'udp://NODE:53', ['any-reply']],
   ['{ url: "http://NODE/", body: a=1, expect: up }', 'POST http://NODE/ (expects "up")', []],

@@ -62,7 +62,7 @@ test('`target check` asks each endpoint, and says what its probes will not notic
     .map(({ see }) => see({ target } as never, new AbortController().signal))
   expect(await Promise.allSettled(seen ?? [])).toMatchObject([
     {
-      value: 'it answers; endpoint sql: only TCP connections are counted (add `send` and `expect`, or use a `command`)',
+      value: 'it answers',
     },
     { reason: { message: 'the endpoint client gives no answer: exit code 1' } },
   ])
