@@ -1,6 +1,7 @@
 // Merges a target file with its presets.
 import { dirname, resolve } from 'node:path'
 import { filesAt } from '../../../containers/generic/paths.ts'
+import { namesPods } from '../../../harness/systems/generic/pod-schema.ts'
 import { documentContentOf, type Content, type Format } from '../../input/content.ts'
 import { isKeys, layered, locatedIn, type Keys } from '../../input/layers.ts'
 import { valueAt } from '../../input/mistakes.ts'
@@ -14,6 +15,12 @@ import { dropOutdatedWriteEach, dropUnusable, noteOptionalLogs, noteRemovedUpstr
 
 /** The maps whose keys the user names, and whose values may refer to secrets. */
 const namedValues = ['env', 'headers', 'answers']
+
+/**
+ * A Service leads to a lost worker's pod until Kubernetes marks that worker as not ready, by default after up to 55 s.
+ * The other workers then update their rules, and a request that went to that pod has to time out.
+ */
+const kubernetesOutageMs = 75_000
 
 /** The result has no `extends`, so whatever stores it needs no preset later. */
 export function mergedContentOf([file, ...presets]: Chain, format: Format): Merged {
@@ -66,8 +73,10 @@ function keepOneShippedOutage(layers: Content[]): void {
     layers.slice(1).filter(layer => outageOf(layer) >= 0),
     layer => (isShipped(layer.fileOf?.([])) ? 'shipped' : 'own'),
   )
-  const overruled = shipped.toSorted((a, b) => outageOf(b) - outageOf(a)).slice(own.length > 0 ? 0 : 1)
-  for (const { value } of overruled) delete Object(valueAt(value, ['bounds'])).outageMs
+  const limitsOf = ({ value }: Content): Keys => Object(valueAt(value, ['bounds']))
+  const [kept] = own.length > 0 ? [] : shipped.toSorted((a, b) => outageOf(b) - outageOf(a))
+  for (const layer of shipped) if (layer !== kept) delete limitsOf(layer).outageMs
+  if (kept && namesPods(layers[0]?.value)) limitsOf(kept).outageMs = Math.max(outageOf(kept), kubernetesOutageMs)
 }
 
 /** What a preset expects of its command or URL says nothing about another one. */

@@ -65,6 +65,14 @@ test.for([{ app: 'db' }, 'app: db'])('the selector %j, copied from a manifest, i
   expect(() => readTargetFile(cluster({ kubernetes: { ...place, selector } }).file)).toThrow('as for `kubectl -l`')
 })
 
+test.for([
+  [{ extends: 'etcd' }, 75_000],
+  [{ extends: 'patroni' }, 90_000],
+  [{ extends: 'etcd', limits: { outage: '5s' } }, 5000],
+] as const)("a preset's outage limit leaves Kubernetes time to notice a lost worker: %j", ([keys, ms]) => {
+  expect(readTargetFile(cluster(keys).file).bounds.outageMs).toBe(ms)
+})
+
 test('a preset cannot name a cluster', () => {
   const { file, folder, calls } = cluster({ extends: './preset.yaml', kubernetes: undefined })
   writeFileSync(join(folder, 'preset.yaml'), stringify({ extends: 'patroni', kubernetes: place }))
