@@ -1,7 +1,8 @@
 // A `timeout` for a container without a sidecar, where an orphan becomes a child of the product's main process.
 //
 // PostgreSQL takes an orphan that was killed for a crashed backend, and ends all sessions. Redis never reaps one, and
-// BusyBox's `timeout` leaves one at every call.
+// BusyBox's `timeout` leaves one at every call. So what a command leaves behind when it exits has to stay: it is an
+// orphan by then, and a shell cannot adopt orphans, which takes prctl(PR_SET_CHILD_SUBREAPER).
 
 /** A shell that starts one program after another is killed between two of them, which may take several rounds. */
 const attemptsPerRound = 30
