@@ -26,6 +26,8 @@ export interface UpOptions {
   keep?: boolean
   /** the capabilities that the run needs; a twin starts only the extras among them */
   wanted?: readonly string[]
+  /** the run has `--destroy` */
+  destroy?: boolean
 }
 
 export interface UpTarget {
@@ -89,7 +91,7 @@ function openReal(name: string, written: Target): OpenTarget {
     system: real.system,
     real,
     described: real,
-    async up({ say, signal, wanted = [] }) {
+    async up({ say, signal, wanted = [], destroy }) {
       // A simulator is outside the engine's group. From inside it, the run would not see the simulator wait for a CPU.
       if (!real.simulator) joinEngine()
       const epoch = heldEpoch(real.name)
@@ -98,7 +100,7 @@ function openReal(name: string, written: Target): OpenTarget {
       const cluster = { name: real.name, isShared: epoch !== undefined, mayBeNew: real.compose !== undefined }
       await requireNoEarlierFaults({ ...cluster, places })
       // A real cluster stays as it is. Only what Haywire has added to a user's containers is removed.
-      const attached = await attach(real, { say, signal })
+      const attached = await attach(destroy ? withDataDeletable(real) : real, { say, signal })
       const down = async (): Promise<void> => attached[Symbol.asyncDispose]()
       try {
         // Containers have their ids only now.
@@ -111,4 +113,8 @@ function openReal(name: string, written: Target): OpenTarget {
       }
     },
   }
+}
+
+function withDataDeletable(target: Target): Target {
+  return target.kubernetes ? { ...target, kubernetes: { ...target.kubernetes, mayDeleteData: true } } : target
 }

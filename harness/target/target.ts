@@ -108,6 +108,8 @@ export interface KubernetesAccess {
   /** if an operator may decide on a failover: the only TCP ports of a pod that a partition leaves open */
   sparedPorts?: number[]
   tools?: PodTools
+  /** the run has `--destroy`, so a pod may be removed with its data */
+  mayDeleteData?: true
   /** what Haywire cannot do here, each with the reason */
   lacks?: Partial<Record<KubernetesAbility, string>>
   /** the id that labels everything Haywire creates; absent until it has attached */
@@ -159,8 +161,6 @@ export interface PodAccess {
   replacedBy?: string
   /** commands run in the member's own container, so there is no root shell */
   withoutSidecar?: true
-  /** the volumes whose data is deleted with the pod */
-  emptyDirs?: string[]
   /** its grace period in seconds, if it has a preStop hook */
   stopHookS?: number
 }

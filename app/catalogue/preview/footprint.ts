@@ -14,11 +14,9 @@ export function footprintOf({ kubernetes, nodes, power }: Target): string[] {
   const { context, namespace, selector, workers = [], lacks = {} } = kubernetes
   const ofWorkers = [...(lacks.drain ? [] : ['drain']), ...(power ? ['power off'] : [])].join(' or ')
   const sidecars = "adds: sidecars (ephemeral containers), which stop afterwards, but stay in a pod's spec for its life"
-  const emptyDirs = [...new Set(nodes.flatMap(({ pod }) => pod?.emptyDirs ?? []))].join(', ')
   return [
     `kubernetes: context ${context}, namespace ${namespace}`,
     `touches: the pods with ${selector}: ${nodes.map(({ name }) => name).join(', ')}`,
-    ...(emptyDirs ? [`warning: a deleted or evicted pod loses the data in its emptyDir volumes: ${emptyDirs}`] : []),
     workers.length > 0 && ofWorkers
       ? `workers: a run may ${ofWorkers} ${workers.join(', ')}, with all pods on them, of any namespace`
       : 'workers: none is drained or powered off',

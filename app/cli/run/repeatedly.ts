@@ -113,7 +113,13 @@ export async function runRepeatedly(
     rerunCommand(named ? argumentsOf(those.filter(({ onlyWith }) => !onlyWith)) : asked.names, options)
   const several = asked.workers > 1
   const workerOn = (screen: Screen): Worker => ({
-    cluster: new WorkerCluster({ defects, say: screen.say, signal, keep: options.keep ?? false }),
+    cluster: new WorkerCluster({
+      defects,
+      say: screen.say,
+      signal,
+      keep: options.keep ?? false,
+      destroy: options.destroy,
+    }),
     screen,
   })
   const numbered = (number: number): Worker => workerOn(openScreen(labelled(process.stderr, `worker ${number}`)))

@@ -90,7 +90,6 @@ function containerOf(pod: Pod, named: string | undefined, recognize: string | un
 
 function nodeOf(pod: Pod, container: string): TargetNode {
   const { metadata, spec, status } = pod
-  const emptyDirs = (spec.volumes ?? []).flatMap(({ name, emptyDir }) => (emptyDir ? name : []))
   return {
     name: metadata.name,
     addresses: { public: status.podIP ?? '' },
@@ -100,7 +99,6 @@ function nodeOf(pod: Pod, container: string): TargetNode {
       container,
       worker: spec.nodeName ?? '',
       ...(hasGeneratedName(pod) && { replacedBy: workloadOf(pod) }),
-      ...(emptyDirs.length > 0 && { emptyDirs }),
       ...(spec.containers.some(({ lifecycle }) => lifecycle?.preStop) && { stopHookS: gracePeriodOf(pod) }),
     },
   }

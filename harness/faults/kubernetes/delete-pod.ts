@@ -4,7 +4,7 @@ import type { Fault, FaultKind, FaultPlan } from '../../fault.ts'
 import { message } from '../../message.ts'
 import type { Target } from '../../target/target.ts'
 import { watchForKill } from './killed-pod.ts'
-import { awaitReturn, plannedLoss, prepared, proveGone, requestDeletion, returnMs, type PodReference } from './pods.ts'
+import { awaitReturn, plannedHook, prepared, proveGone, requestDeletion, returnMs, type PodReference } from './pods.ts'
 import { asHazard, replaceablePod } from './refusals.ts'
 
 export interface PodRemoval {
@@ -45,7 +45,7 @@ export const deletePodKind: FaultKind<PodRemoval> = {
 
 export function plannedRemoval(request: string, node: string, target: Target): FaultPlan {
   return {
-    do: [`with kubectl: ${request}`, ...plannedLoss(node, target)],
+    do: [`with kubectl: ${request}`, ...plannedHook(node, target)],
     proof: ['no pod has its uid any more'],
     undoProof: [`wait up to ${returnMs / 1000}s for a new pod of ${node}`],
   }

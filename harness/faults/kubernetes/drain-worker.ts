@@ -10,10 +10,11 @@ import { message } from '../../message.ts'
 import { plannedWorkerOf } from '../../target/target.ts'
 import { cordon, cordonMark, isCordoned, requireSchedulable, uncordon } from './cordon.ts'
 import { watchForKill } from './killed-pod.ts'
+import { endsWithPod } from './local-data.ts'
 import {
   awaitReturn,
   exists,
-  plannedLoss,
+  plannedHook,
   prepared,
   proveGone,
   referenceTo,
@@ -96,7 +97,7 @@ export const drainWorkerKind: FaultKind<Drain> = {
     return {
       do: [
         `with kubectl: cordon ${worker}, and evict the pod of ${node}`,
-        ...plannedLoss(node, target),
+        ...plannedHook(node, target),
         ...(evict === 'member'
           ? []
           : [`with kubectl: evict the other pods of ${worker} in all namespaces, if they would return unharmed`]),
@@ -164,5 +165,5 @@ function whySpared(pod: Pod): string | undefined {
   if (isOwnAddress(pod.status.podIP)) return 'runs Haywire'
   if (!controllerOf(pod)) return 'has no controller'
   if (withLongHooks(pod).length > 0) return 'has a long preStop hook'
-  return pod.spec.volumes?.some(({ emptyDir, ephemeral }) => emptyDir ?? ephemeral) ? 'has local data' : undefined
+  return pod.spec.volumes?.some(endsWithPod) ? 'has local data' : undefined
 }

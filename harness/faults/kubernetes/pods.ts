@@ -116,15 +116,10 @@ export async function awaitReturn(node: string, { access, signal, mayBeLate }: F
   return state
 }
 
-/** For `--plan`: the hook that the member's pod runs, and the data that goes with it. */
-export function plannedLoss(node: string, { nodes }: Target): string[] {
-  const { emptyDirs = [], stopHookS } = nodes.find(({ name }) => name === node)?.pod ?? {}
-  return [
-    ...(stopHookS === undefined ? [] : [`this runs its preStop hook, for up to ${stopHookS}s`]),
-    ...(emptyDirs.length > 0
-      ? [`this deletes the data in its emptyDir volumes for good: ${emptyDirs.join(', ')}`]
-      : []),
-  ]
+/** For `--plan`: the hook that the member's pod runs. */
+export function plannedHook(node: string, { nodes }: Target): string[] {
+  const stopHookS = nodes.find(({ name }) => name === node)?.pod?.stopHookS
+  return stopHookS === undefined ? [] : [`this runs its preStop hook, for up to ${stopHookS}s`]
 }
 
 /** Throws if `prepare` has not filled in the parameter. */

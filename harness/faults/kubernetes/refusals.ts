@@ -8,19 +8,23 @@ import { isReady, type Pod } from '../../kubernetes/objects.ts'
 import { statefulSetOf } from '../../kubernetes/stateful-set.ts'
 import { membersOn, readWorker, type Worker } from '../../kubernetes/workers.ts'
 import { kubernetesOf } from '../../target/target.ts'
+import { requireNoLocalData } from './local-data.ts'
 import { referenceTo, runningPod, type OnCluster, type PodReference } from './pods.ts'
 import { requirePromptStop } from './stop-hooks.ts'
 
 /** The member's pod. Rejects with the reason if it must not be removed. */
 export async function replaceablePod(node: string, context: OnCluster): Promise<PodReference> {
-  const { name, object } = await runningPod(node, context)
+  const pod = await runningPod(node, context)
+  const { name, object } = pod
   const controller = controllerOf(object)
   if (!controller) throw new Error(`the pod ${name} has no controller, so nothing would bring it back`)
   if (controller.kind === 'Node') throw new Error(`${name} is a static pod, which the API server cannot stop`)
   if (controller.kind === 'StatefulSet') await requireUpToDate(object, controller.name, context)
   if (['ReplicaSet', 'ReplicationController', 'Job'].includes(controller.kind))
     await requireNoOwnVolume(node, object, context)
-  await requirePromptStop(object, kubernetesOf(context.access.target), context.signal)
+  const access = kubernetesOf(context.access.target)
+  await requirePromptStop(object, access, context.signal)
+  await requireNoLocalData(pod, access, context.signal)
   return referenceTo(object, context.access.target)
 }
 

@@ -13,6 +13,7 @@ import { isPod, isSwitchedByHand, kubernetesOf, plannedWorkerOf, type Target } f
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { untilCarriedOut } from '../node/interrupted-power-off.ts'
 import { requireRestorable, proofOf, proveOff } from '../on-node.ts'
+import { requireNoLocalData } from './local-data.ts'
 import { awaitReturn, prepared, runningPod, type OnCluster } from './pods.ts'
 import { asHazard, isOwnAddress, ownWorker } from './refusals.ts'
 
@@ -188,9 +189,10 @@ async function dispensableWorker(node: string, context: OnCluster): Promise<Requ
       `${worker} may be in a node group (${sign}), which can destroy a stopped machine and its local volumes. ` +
         'To accept that, set `kubernetes.workersMayBeReplaced: true`',
     )
-  const { name, object } = await runningPod(node, context)
-  if (!controllerOf(object))
-    throw new Error(`the pod ${name} has no controller, and Kubernetes deletes the pods of a worker that stays off`)
+  const pod = await runningPod(node, context)
+  if (!controllerOf(pod.object))
+    throw new Error(`the pod ${pod.name} has no controller, and Kubernetes deletes the pods of a worker that stays off`)
+  await requireNoLocalData(pod, kubernetesOf(access.target), signal)
   const askedMs = performance.now()
   if (!(await kubeletAnswers(access.target, worker, { withinMs: answersWithinMs, signal })))
     throw new Error(`the kubelet of ${worker} does not answer, so its silence could not prove a power loss`)

@@ -1,8 +1,7 @@
 // A pod is deleted by its uid, and only if it would return unharmed.
 import { expect, test } from 'vitest'
-import { deletePod, deletePodKind } from '../../../../harness/faults/kubernetes/delete-pod.ts'
+import { deletePod } from '../../../../harness/faults/kubernetes/delete-pod.ts'
 import { membersOf } from '../../../../harness/kubernetes/members.ts'
-import type { Target } from '../../../../harness/target/target.ts'
 import { fakePod } from '../../kubernetes/fake-kubectl.ts'
 import { ownedBy, podCluster, type PodChanges } from './cluster.ts'
 
@@ -51,13 +50,6 @@ test.for<[string, PodChanges]>([
   on('statefulsets/db', { json: { spec: { updateStrategy: { type: 'OnDelete' } }, status: { updateRevision: 'new' } } })
   await expect(leases.inject(deletePod('db-0'))).rejects.toThrow(why)
   expect(changes()).toEqual([])
-})
-
-test('the plan names the data that goes with the pod', () => {
-  const target = { nodes: [{ name: 'db-0', pod: { emptyDirs: ['data'] } }] } as Target
-  expect(deletePodKind.plan?.({}, 'db-0', target).do).toContain(
-    'this deletes the data in its emptyDir volumes for good: data',
-  )
 })
 
 test.for([
