@@ -7,6 +7,7 @@ import type { Access } from '../../harness/access.ts'
 import { PlainExecTransport } from '../../harness/access/kubernetes/plain-exec.ts'
 import { podTransport } from '../../harness/access/kubernetes/transport.ts'
 import { plainShell } from '../../harness/access/shell.ts'
+import { bounded } from '../../harness/bounded-command.ts'
 import { breakDns, breakDnsKind } from '../../harness/faults/network/break-dns.ts'
 import { flapLinks, flapLinksKind } from '../../harness/faults/network/flap-links.ts'
 import { impairLinks, impairLinksKind } from '../../harness/faults/network/impair-links.ts'
@@ -22,6 +23,7 @@ import { partitionAtPeers, partitionAtPeersKind } from '../../harness/systems/ge
 import { hazardOf } from '../../harness/systems/hazards.ts'
 import { accessTo, faultKinds } from '../../harness/systems/index.ts'
 import { kubernetesOf } from '../../harness/target/target.ts'
+import { watchingPipes } from '../../harness/text/watched-pipes.ts'
 import { transportContract } from '../harness/access/transport-contract.ts'
 import { faultContract } from '../harness/faults/contract.ts'
 import { runFiles } from '../run-files.ts'
@@ -85,6 +87,19 @@ describe('the transport without a sidecar', () =>
     const transport = new PlainExecTransport(target, peer)
     return { transport, hangUp: () => transport.close(), [Symbol.asyncDispose]: async () => transport.close() }
   }))
+
+test.for([
+  ['sleep 61 | cat', 124],
+  ['false | cat', 125],
+  ['yes | grep -q y', 0],
+] as const)('with or without a sidecar, `%s` exits %i and leaves no process', async ([command, code]) => {
+  for (const transport of [podTransport(target, peer), new PlainExecTransport(target, peer)]) {
+    onTestFinished(() => transport.close())
+    const shell = plainShell(transport)
+    expect((await shell.run(bounded(watchingPipes(command), 3))).code).toBe(code)
+    expect((await shell.run("grep -lxE 'cat|yes' /proc/[0-9]*/comm")).stdout).toBe('')
+  }
+})
 
 test.each([
   ['pwd; cat index.html; test -e /.haywire || echo absent', '/data\nstarted\nabsent'],
