@@ -25,9 +25,10 @@ export function asAction(command: string, lease: string | undefined): string {
  */
 export function withActionTimeout(command: string, limitS: number): string {
   // BusyBox's `timeout` exits 143. A session also holds the groups of any `timeout` in the command. In a container, a
-  // zombie may stay forever. For HAYWIRE_TIMEOUT, see `timeoutWithoutOrphans`.
+  // zombie may stay forever. For HAYWIRE_TIMEOUT, see `timeoutWithoutOrphans`. A sidecar's `sh` changes to the node's
+  // root directory, where the tools have other paths.
   return `began=$(date +%s)
-set -- $(command -v setsid) $(command -v timeout >/dev/null && echo timeout ${limitS})
+set -- $(command -v setsid >/dev/null && echo setsid) $(command -v timeout >/dev/null && echo timeout ${limitS})
 [ -z "\${HAYWIRE_TIMEOUT-}" ] || set -- sh -c "$HAYWIRE_TIMEOUT" sh TERM ${limitS}
 { session=$(HAYWIRE_ACTION=${quote(command)} sh -c 'echo $$; exec "$@" >&3 3>&-' sh "$@" sh -c ${quote(runAction)})
 code=$?; } 3>&1
