@@ -59,6 +59,8 @@ export interface SourceSteps {
       within?: Duration | undefined
       /** @internal a later step sends it in a header, so this one shows nothing of its output */
       isToken?: boolean | undefined
+      /** @internal later steps do more than pass it on, so this one shows it */
+      isShown?: boolean | undefined
     },
   ) => Promise<Remembered>
   /** Reads a value again, or reads `from`, and asserts that it is the same, or that it has `changed`. */

@@ -4,6 +4,7 @@ import type { Remembered, Since, SourceOptions, StepSource } from '../../../harn
 import { longForm } from '../../../harness/source.ts'
 import { tokensIn } from '../../../harness/sources/encoding/request.ts'
 import { variableOf } from '../../../harness/systems/shared/source-steps/index.ts'
+import { valuesUsedBy } from '../../../harness/systems/shared/source-steps/passed-on.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { Injections, type Action, type Findings, type Setting } from './injections.ts'
 import { atKey, oneOf, PlanMistake, spelt, unknownName } from './mistake.ts'
@@ -51,6 +52,7 @@ export class Steps {
   readonly #injections: Injections
   readonly #timed: TimedSteps | undefined
   readonly #tokens: string[]
+  readonly #passedOn: Set<string>
   readonly #values = new Map<string, Remembered>()
   /** false from a fault until the cluster is seen to have recovered */
   #isSettled = true
@@ -62,9 +64,13 @@ export class Steps {
     injections: Injections,
     { timed, all = [] }: { timed?: TimedSteps; all?: Step[] } = {},
   ) {
-    this.#tokens = all
+    const sources = all
       .flatMap(step => [step.check, step.do, step.undo, step.prove, step.from])
-      .flatMap(source => tokensIn(longForm(source ?? {})))
+      .map(source => longForm(source ?? {}))
+    this.#tokens = sources.flatMap(tokensIn)
+    const uses = sources.map(valuesUsedBy)
+    const compared = [...uses.flatMap(one => one.compared), ...all.map(one => variableOf('VALUE', one.compare ?? ''))]
+    this.#passedOn = new Set(uses.flatMap(({ sent }) => sent)).difference(new Set(compared))
     this.#timed = timed
     this.#t = t
     this.#injections = injections
@@ -109,8 +115,9 @@ export class Steps {
     if (check)
       return t.check(typeof check === 'string' ? this.#checkNamed(check) : check, { ...where, within, for: step.for })
     if (remember !== undefined && from) {
-      const isToken = this.#tokens.includes(variableOf('VALUE', remember))
-      return this.#values.set(remember, await t.read(from, { ...where, name: remember, within, isToken }))
+      const variable = variableOf('VALUE', remember)
+      const [isToken, isShown] = [this.#tokens.includes(variable), !this.#passedOn.has(variable)]
+      return this.#values.set(remember, await t.read(from, { ...where, name: remember, within, isToken, isShown }))
     }
     const name = atKey('compare', () => oneOf('remembered value', compare ?? '', [...this.#values.keys()]))
     return t.compare(this.#values.get(name) as Remembered, { ...where, from, within, changed })

@@ -51,7 +51,13 @@ const callers = {
   checks: source => polled(lookAtCheck('it', source, { reach, sources: sources() }, untilEnd())),
   step(source) {
     const driver = { cluster: { target: trio, access: accessWith() } }
-    const reader = new StepReader('check', source, { driver, reach: () => reach, variables: {}, secrets: [] })
+    const reader = new StepReader('check', source, {
+      driver,
+      reach: () => reach,
+      variables: {},
+      secrets: [],
+      hidden: () => [],
+    })
     return polled(reader.look(untilEnd()))
   },
   inSync: source =>

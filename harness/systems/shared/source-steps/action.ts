@@ -122,7 +122,8 @@ export class Action {
         on: undo.on,
         ...(prove && { proof: { source: prove.source, on, lagMs: this.#lagMs, usual: this.#usual.get(node?.name) } }),
         folder: folderOf(reader.target),
-        byHand: undo.say(place),
+        // Nobody could undo it without the id of what was changed.
+        byHand: undo.say(place, undo.reader.redacted),
         secrets: secrets.filter(secret => Object.values(variables).includes(secret)),
       },
     }

@@ -36,10 +36,10 @@ export class Companion {
   }
 
   /** What a person would do in its place. */
-  say(place: Place): string {
+  say(place: Place, masked = this.reader.forReports): string {
     const where = this.on ? sayOn(this.on) : isOnEachNode(this.source) && (place.node?.name ?? 'the same node')
     const known = this.on === 'primary' ? { node: place.node } : place
-    return `${where ? `on ${where}: ` : ''}${sayAt(known, this.reader)}`
+    return `${where ? `on ${where}: ` : ''}${sayAt(known, this.reader, masked)}`
   }
 
   /** Why it could not run as the undo of a change in this place, if so. */
@@ -61,6 +61,6 @@ export class Companion {
 }
 
 /** A source with its placeholders filled in, and without secrets. */
-export function sayAt(place: Place, { source, variables, redacted }: StepReader): string {
-  return redacted(filledIn(saySource(source), { ...place, variables })).trim()
+export function sayAt(place: Place, { source, variables, forReports }: StepReader, masked = forReports): string {
+  return masked(filledIn(saySource(source), { ...place, variables })).trim()
 }

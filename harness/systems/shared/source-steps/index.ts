@@ -27,6 +27,7 @@ import { Members } from '../../../sources/members.ts'
 import { readLimitS } from '../../../sources/output.ts'
 import { filledIn, isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
 import { machineNamed, parseOn, sayOn, type On } from './places.ts'
+import { PassedOn, shortestMasked } from './passed-on.ts'
 import { StepReader } from './step-reader.ts'
 import {
   checkNamed,
@@ -67,9 +68,6 @@ export interface StepParts {
 /** A busy node may report its role late. */
 const primaryWithin = '30s'
 
-/** A shorter value in a header is a number or a name, and masking it everywhere would garble the reports. */
-const shortestToken = 6
-
 /** Its public members are own properties that need no `this`, so that they can be spread into `t`. */
 export class Steps implements SourceSteps {
   readonly unique: string
@@ -79,6 +77,7 @@ export class Steps implements SourceSteps {
   /** by the variable of each remembered value */
   readonly #origins: Record<string, Origin> = {}
   readonly #secrets = new Set<string>()
+  readonly #passedOn: PassedOn
   readonly #members: Members
   readonly #remembered = new Map<Remembered, { reader: StepReader; value: Value | undefined; isToken: boolean }>()
 
@@ -86,6 +85,7 @@ export class Steps implements SourceSteps {
     this.#driver = driver
     this.#parts = parts
     this.#members = new Members(driver.cluster.target.nodes)
+    this.#passedOn = new PassedOn(driver.cluster.target.nodes)
     this.unique = parts.unique
     this.#variables = { HAYWIRE_UNIQUE: parts.unique }
   }
@@ -130,8 +130,8 @@ export class Steps implements SourceSteps {
   }
 
   readonly read: SourceSteps['read'] = async (written, options = {}) => {
-    requireOptions('read', options, ['name', 'within', 'isToken'])
-    const { name = String(this.#remembered.size + 1), within } = options
+    requireOptions('read', options, ['name', 'within', 'isToken', 'isShown'])
+    const { name = String(this.#remembered.size + 1), within, isShown } = options
     const variable = variableOf('VALUE', name)
     const isToken = options.isToken || secretVariable.test(variable)
     const reader = this.#reader('read', confidentialIf(isToken, written), options, 'primary')
@@ -148,13 +148,15 @@ export class Steps implements SourceSteps {
           const first = valued.find(({ found }) => found)
           value = first?.found
           output = first?.output.text ?? ''
-          return valued.map(one => comparedWith(one, value, { called: first?.where ?? '' }))
+          const agreed = valued.map(one => comparedWith(one, value, { called: first?.where ?? '' }))
+          return isShown ? agreed : agreed.map(one => this.#passedOn.withheld(one))
         }),
     })
     if (!value && !this.#parts.story.dryRun) throw new Error(`${name} could not be read, and later steps need it`)
     const remembered = { name, text: value?.text ?? `$${variable}` }
     if (value && isToken) this.#learnToken(value.text)
     else if (value && value.text !== value.lines.join('\n')) this.#secrets.add(value.text)
+    if (value && !isShown) this.#passedOn.remember(variable, value.text)
     this.#variables[variable] = remembered.text
     this.#origins[variable] = originOf(remembered.text, output, reader.source, reader.target.nodes)
     this.#remembered.set(remembered, { reader, value, isToken })
@@ -165,6 +167,7 @@ export class Steps implements SourceSteps {
     requireOptions('compare', options, ['from', 'within', 'changed', 'since'])
     const earlier = this.#remembered.get(remembered)
     if (!earlier) throw new TypeError('t.compare() takes what `await t.read()` has returned')
+    this.#passedOn.compare(variableOf('VALUE', remembered.name))
     const { from, within, changed, service = earlier.reader.service } = options
     const { on = 'primary', ...source } = earlier.reader.source
     const reader =
@@ -347,6 +350,7 @@ export class Steps implements SourceSteps {
         ? checkNamed(written, target)
         : parseStepSource(use, written, Object.keys(known))
     for (const name of this.#parts.story.dryRun ? [] : tokensIn(source)) this.#learnToken(known[name] ?? '')
+    this.#passedOn.use(source)
     // A value may be long or secret, so it goes only to a source that names it.
     const used = Object.entries(known).filter(
       ([name]) => !name.startsWith('HAYWIRE_VALUE_') || JSON.stringify(source).includes(name),
@@ -364,7 +368,7 @@ export class Steps implements SourceSteps {
 
   #learnToken(text: string): void {
     const token = text.trim()
-    if (token.length < shortestToken) return
+    if (token.length < shortestMasked) return
     this.#secrets.add(text).add(token)
     this.#parts.learnSecret?.(token)
   }
@@ -411,7 +415,14 @@ export class Steps implements SourceSteps {
         sidelined: sidelined.filter(name => !returning.includes(name)),
       }
     }
-    return new StepReader(use, source, { driver, variables, secrets: [...this.#secrets], reach, service })
+    return new StepReader(use, source, {
+      driver,
+      variables,
+      secrets: [...this.#secrets],
+      hidden: this.#passedOn.hidden,
+      reach,
+      service,
+    })
   }
 
   /** A dry run shows the source on a line of its own. */
@@ -443,8 +454,8 @@ export class Steps implements SourceSteps {
     own: Partial<Expectation<T>> & Pick<Expectation<T>, 'look'>,
   ): Promise<void> {
     const { story } = this.#parts
-    const { source, variables, redacted } = reader
-    await story.expect(redacted(filledIn(title, { variables })), {
+    const { source, variables, forReports } = reader
+    await story.expect(forReports(filledIn(title, { variables })), {
       check: scenarioSteps.name,
       expected: expectedOf(reader),
       every: '1s',

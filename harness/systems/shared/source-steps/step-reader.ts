@@ -25,6 +25,8 @@ interface ReaderParts {
   variables: Record<string, string>
   /** remembered values that must not be shown */
   secrets: string[]
+  /** remembered values that only the reports must not show */
+  hidden(): string[]
   service?: string | undefined
 }
 
@@ -50,6 +52,8 @@ export class StepReader {
 
   readonly redacted = (text: string): string =>
     redactorFor({ ...this.target, step: this.source }, this.#parts.secrets)(text)
+
+  readonly forReports = (text: string): string => redactorFor({}, this.#parts.hidden())(this.redacted(text))
 
   /** Undefined if it needs the primary, and there is not exactly one. */
   async places(signal: AbortSignal): Promise<Place[] | undefined> {
@@ -121,7 +125,7 @@ export class StepReader {
   }
 
   concluded(answers: Answer[]): Promise<PollResult<Answer[]>> {
-    const { source, redacted } = this
+    const { source, forReports: redacted } = this
     const titleAt = (where: string): string => saySource(source) + (isOnEachNode(source) ? ` on ${where}` : '')
     return noteAnswers(source, answers, { titleAt, redacted })
   }

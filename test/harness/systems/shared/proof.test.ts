@@ -44,7 +44,7 @@ describe('on a shell', () => {
     ['serial', true],
   ] as const)('a value that is remembered as %s is shown: %s', async ([name, isShown]) => {
     const { t, events } = shell()
-    await t.read('printf %s%s tulip 4711', { name })
+    await t.read('printf %s%s tulip 4711', { name, isShown: true })
     expect(JSON.stringify(events()).includes('tulip4711')).toBe(isShown)
   })
 

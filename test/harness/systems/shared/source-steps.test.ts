@@ -4,6 +4,9 @@ import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { addSourceSteps } from '../../../../app/catalogue/add-source-steps.ts'
+import { Injections } from '../../../../app/catalogue/test-plan/injections.ts'
+import { Steps } from '../../../../app/catalogue/test-plan/perform.ts'
+import type { Step } from '../../../../app/catalogue/test-plan/schema.ts'
 import type { Access } from '../../../../harness/access.ts'
 import { KeptBrowser } from '../../../../harness/access/browser/browser.ts'
 import { Cluster } from '../../../../harness/cluster.ts'
@@ -146,6 +149,30 @@ test('a later command gets a value as text, and a confidential one stays out of 
   await t.run(`echo "$HAYWIRE_VALUE_THE_KEY" $HAYWIRE_NODE_OLD | tee ${file}`, { on: 'n1', nodes: { old: 'w' } })
   expect(get('n1')).toBe("$(echo hunter2)' w\n")
   expect(get('history')).not.toContain('hunter2')
+})
+
+test('a value that is only passed on stays out of the history, until a step compares it', async () => {
+  const { t, file, set, get } = lab()
+  set('n2', '{"auth": "geheimnis"}')
+  await t.read({ command: `cat ${file}`, json: '$.auth' }, { name: 'id' })
+  const sent = 'echo "sid $HAYWIRE_VALUE_ID"'
+  expect(await t.run(sent)).toBe('sid geheimnis')
+  await expect(t.run(`${sent}; exit 1`)).rejects.toThrow('exited 1: "sid …"')
+  expect(get('history')).not.toMatch(/geheimnis|judgedLines/)
+  await t.check({ command: sent, expect: '$HAYWIRE_VALUE_ID' })
+  expect(get('history')).toContain('sid geheimnis')
+})
+
+test.for<[Step[], boolean]>([
+  [[{ do: 'echo $HAYWIRE_VALUE_ID' }], false],
+  [[{ do: 'echo $HAYWIRE_VALUE_ID' }, { compare: 'id' }], true],
+  [[], true],
+])('before the steps %j, a plan shows a remembered value: %s', async ([later, isShown]) => {
+  const { t, file, set, get } = lab()
+  set('n2', 'geheimnis')
+  const first: Step = { remember: 'id', from: `cat ${file}` }
+  await new Steps(t, new Injections(t, { faults: {} }), { all: [first, ...later] }).take(first, later)
+  expect(get('history').includes('geheimnis')).toBe(isShown)
 })
 
 test.for<[string, (t: ScenarioContext) => Promise<unknown>]>([
