@@ -5,6 +5,7 @@ import type { Proof } from '../../fault.ts'
 import { introduction, nodeOf, userEnvOn } from '../../own-commands.ts'
 import { asAction, withActionTimeout } from '../../running-actions.ts'
 import { goesToShell, longForm, readSource, runSource, expectsText } from '../../source.ts'
+import { whyFailed } from '../../text/gist.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { eventually, type PollResult, NotObserved } from '../../time/eventually.ts'
 import {
@@ -167,7 +168,7 @@ export async function runAsRoot(
   const { code, stdout, stderr } = await access
     .root(node)
     .run(script, { signal, timeoutMs: fault.timeoutMs, userEnv: userEnvOn(access.target, node) })
-  const printed = withoutSecrets(stderr.trim() || stdout.trim()).slice(-500)
+  const printed = whyFailed(withoutSecrets(stdout), withoutSecrets(stderr))
   const ended = code === null ? 'was killed' : `exited ${code}`
   return {
     value: stdout,
