@@ -196,6 +196,7 @@ test("a dead run's fault keeps a target with another name off the containers", a
   const lease = { type: 'lease', id: 'a', by: 'harness' } as const
   const deadline = { deadlineNs: '0', deadlineUtc: new Date().toISOString() }
   journal.append({ ...lease, phase: 'requested', owner, fault: isolate('web'), ...deadline })
+  journal.append({ ...lease, phase: 'injected' })
   await detachNodes(node)
   const nodes = [node, peer].map(({ id }, index) => ({ name: `n${index}`, container: id }))
   const copy = openContent({ name: 'copy', system: 'generic', nodes, endpoints: { web: 'tcp://NODE:80' } }, 'copy.yaml')
