@@ -43,7 +43,8 @@ const earlier = {
   ),
 }
 
-function currentAsks({ during = '', at, ask }: Asked): string[] {
+function currentAsks({ during = '', at, ask: saved }: Asked): string[] {
+  const ask = saved.replace('cat "$said/errors" >>"$said/out"', () => 'tail -c 500 "$said/errors" >&2')
   const rewrapped = (pattern: RegExp, wrap: (script: string, seconds: number) => string): string[] => {
     const { script, seconds }: Parts = pattern.exec(ask)?.groups ?? {}
     if (script === undefined) return []
@@ -55,6 +56,7 @@ function currentAsks({ during = '', at, ask }: Asked): string[] {
   }
   const plainLimitS = (during.startsWith('inSync.') ? longestTimeoutMs : actionLimitMs) / 1000
   return [
+    ask,
     ...rewrapped(earlier.reading, bounded),
     ...rewrapped(earlier.action, withActionTimeout),
     ...rewrapped(earlier.plainAction, script => withActionTimeout(script, plainLimitS)),
