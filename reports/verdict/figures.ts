@@ -23,7 +23,9 @@ export interface Figures {
 export function figuresOf(views: ObservedScenario[], verdicts: CheckVerdict[] = []): Figures {
   const measured = views.map(view => ({
     ...view.measures,
-    outages: view.measures.outages?.map(one => withReadGap(one, view, verdicts)),
+    outages: view.measures.outages
+      ?.filter(({ ms }) => ms > 0 || !canOnlyFail(view))
+      .map(one => withReadGap(one, view, verdicts)),
     sightings: view.measures.sightings?.map(one => withReadGap(one, view, verdicts)),
     view,
     where: view.scenario === undefined ? {} : { scenario: view.scenario },
@@ -53,6 +55,12 @@ function withReadGap(outage: Outage, view: ScenarioHead, verdicts: CheckVerdict[
     .filter(({ scenario, check }) => scenario === view.scenario && check === storedId('check', 'no-read-outage'))
     .some(({ verdict, at }) => verdict !== 'pass' && at.some(t => from - errorMs <= t && t <= to + errorMs))
   return isNamed ? gap : outage
+}
+
+/** Whether the outage is judged by endpoints that cannot show that there was none. */
+function canOnlyFail({ begin }: ScenarioHead): boolean {
+  const name = storedId('check', 'outage-within-limit')
+  return Boolean(begin?.promises?.includes(name) && begin.unseen?.some(({ check }) => check === name))
 }
 
 /** After a heal its limit is `recoveryGap`, unless it is longer and was accepted as the fault's own outage. */
