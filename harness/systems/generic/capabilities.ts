@@ -102,7 +102,8 @@ function onNodes(key: 'holds' | 'whole', what: string): GenericCapability {
   const path = `\`onNodes.${statusCommandKeys[key]}\``
   const apply: Remedy<GenericTarget>['apply'] = target => ({
     ...target,
-    onNodes: { ...target.onNodes, [key]: ':' },
+    // The command never runs, but one that cannot fail would count as no health check.
+    onNodes: { ...target.onNodes, [key]: 'false' },
   })
   return { has: target => target.onNodes[key] !== undefined, ...wording(what, path, apply) }
 }
