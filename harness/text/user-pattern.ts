@@ -28,19 +28,23 @@ export function inTime<T>(written: string, work: () => T, isQuick = false): T {
   if (spentMs.size === 0) queueMicrotask(() => spentMs.clear())
   const before = spentMs.get(written) ?? 0
   const timed = (): T => {
-    const started = performance.now()
+    const started = cpuMs()
     const result = work()
-    spentMs.set(written, before + performance.now() - started)
+    spentMs.set(written, before + cpuMs() - started)
     return result
   }
   const leftMs = Math.ceil((slow.has(written) ? limitMs.again : limitMs.first) - before)
-  try {
-    if (leftMs > 0) return isQuick ? timed() : call.runInContext(Object.assign(context, { timed }), { timeout: leftMs })
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
-  }
-  slow.add(written)
-  throw new SlowPattern(written)
+  if (leftMs <= 0) throw asSlow(written)
+  if (isQuick) return timed()
+  const began = cpuMs()
+  for (;;)
+    try {
+      return call.runInContext(Object.assign(context, { timed }), { timeout: leftMs })
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
+      // On a busy host, the time can pass without the pattern having had a CPU.
+      if (cpuMs() - began >= leastCpuMs) throw asSlow(written)
+    }
 }
 
 /** The result of `work`, or else that of `instead`. */
@@ -55,14 +59,26 @@ export function unlessSlow<T>(work: () => T, instead: (why: string) => T): T {
 
 /** Polls and probes repeat a slow pattern many times a second. On another text, it may be quick again. */
 const limitMs = { first: 2000, again: 25 }
+/** A pattern that has had less is not slow, however long it has waited. */
+const leastCpuMs = 10
 const slow = new Set<string>()
-/** By pattern, since the process last did something else. Many lines may each stay below the limit. */
+/** CPU time by pattern, since the process last did something else. Many lines may each stay below the limit. */
 const spentMs = new Map<string, number>()
 
 const [call, context] = [new Script('timed()'), createContext()]
 
 /** Fewer steps take some milliseconds at worst. They need no timeout, which starts a thread for each match. */
 const quickSteps = 1e7
+
+function asSlow(written: string): SlowPattern {
+  slow.add(written)
+  return new SlowPattern(written)
+}
+
+function cpuMs(): number {
+  const { user, system } = process.threadCpuUsage()
+  return (user + system) / 1000
+}
 
 /** An upper bound for a text of some length: every start, with every length of each repetition, in every branch. */
 function mostStepsOf(source: string): (length: number) => number {

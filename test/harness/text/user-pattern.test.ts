@@ -15,8 +15,9 @@ const degraded = 'node-1 node-2 and a third member that is suspended (since 12:0
 
 /** Only the first timeout of a pattern is long, and one test waits for it. */
 async function asKnownToBeSlow(written: string): Promise<void> {
-  using _ = vi.spyOn(performance, 'now').mockReturnValueOnce(0).mockReturnValueOnce(60_000)
-  inTime(written, () => 0)
+  using usage = vi.spyOn(process, 'threadCpuUsage')
+  usage.mockReturnValueOnce({ user: 0, system: 0 }).mockReturnValueOnce({ user: 0, system: 0 })
+  inTime(written, () => usage.mockReturnValueOnce({ user: 60e6, system: 0 }))
   expect(() => inTime(written, () => 0)).toThrow(SlowPattern)
   await nextTurn()
 }
@@ -44,6 +45,13 @@ test.for([
 ])('%s is unknown if it takes too long', async ([keys = '', written = '', text]) => {
   await asKnownToBeSlow(written)
   expect(said(keys, text)).toMatch(/^unknown: .* takes too long/)
+})
+
+test('a pattern that has only waited for a CPU is not slow', async () => {
+  await asKnownToBeSlow('waiting')
+  const waitsMs = [100, 0]
+  const work = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, waitsMs.shift() ?? 0)
+  expect(inTime('waiting', work)).toBe('timed-out')
 })
 
 test('lines that are each quick enough share one limit', async () => {
