@@ -3,6 +3,7 @@ import { Cluster } from '../../../../../harness/cluster.ts'
 import { Expressway } from '../../../../../harness/systems/expressway/expectations/expectations.ts'
 import { expectReset, keepsCertificates } from '../../../../../harness/systems/expressway/expectations/factory-reset.ts'
 import { stepsOf } from '../../../../steps-of.ts'
+import { simulateTime } from '../../../../until-end.ts'
 
 test.each([
   ['X8.11.4', true],
@@ -22,6 +23,7 @@ test.for([
   ['still has its peers may still have test data', [{ number: 1, address: 'b' }], []],
   ['was not checked may still have test data', [], [], ['console-as-documented']],
 ])('a peer that %s', async ([, alternates, expected, without]) => {
+  simulateTime()
   const destroyed = []
   const target = { nodes: [{ name: 'a', addresses: { public: '203.0.113.1' } }], bounds: {}, capabilities: {} }
   const cluster = new Cluster(target, {}, undefined)
