@@ -143,7 +143,7 @@ describe.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbo
     await haywire('acceptance-report out/run --out out/acceptance', 0)
     await haywire('heal --json', 5)
     expect(await node.sh('stat -c %a /run/haywire-*.env; sh /run/haywire-*.undo || :')).toBe(
-      '600\nreferred-4711-NODE referred-4711-file written-4711-undo',
+      ['600', ...['prove', 'undo'].map(key => `referred-4711-NODE referred-4711-file written-4711-${key}`)].join('\n'),
     )
     await node.sh('touch /run/repaired')
     await haywire('heal', 0)

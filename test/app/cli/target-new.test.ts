@@ -130,7 +130,7 @@ limits:
     'primary-node: active',
     'secondary-node: standby',
   ])
-  expect(said).toContain('works  console of primary-node: active')
+  expect(said, said.join('\n')).toContain('works  console of primary-node: active')
   expect(said.at(-1)).toBe(
     [
       `\ndraft    ${folder}/lab-7.yaml`,

@@ -23,7 +23,7 @@ function accessWith(keys: object, units: string[]): Access<GenericTarget> {
     const shown = `echo '${units.at(node === first ? 0 : -1)}'`
     return { ...localShell, run: line => localShell.run(line.includes('Id,Type') ? shown : `${systemd}\n${line}`) }
   }
-  const onNodes = { ...pair.onNodes, whole: 'true', start: 'rejoin', services: ['db'], ...keys }
+  const onNodes = { ...pair.onNodes, whole: 'pidof db', start: 'rejoin', services: ['db'], ...keys }
   return { target: { ...pair, onNodes }, root: shellOf, console: shellOf } as unknown as Access<GenericTarget>
 }
 
