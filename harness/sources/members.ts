@@ -1,4 +1,4 @@
-// The healthy cluster is the reference: after the recovery, a check must select the members that it did before the fault.
+// The healthy cluster is the reference: after the recovery, a check must select the same members as before the fault.
 import type { TargetNode } from '../target/target.ts'
 import { hasComparison, onlyExcludes } from '../values/exact-read.ts'
 import { sayNames } from '../values/selection.ts'

@@ -134,7 +134,7 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   watch(target: T): SlowProbe<T>[]
   /** Measures the user's commands, once per run. */
   calibrate?(access: Access<T>, signal: AbortSignal): Promise<Calibrated>
-  /** The checks that can fail on this target but not pass, with the reasons. Its nodes were seen to have `addresses`. */
+  /** The checks that can fail on this target but not pass, with the reasons. `addresses` were seen on its nodes. */
   unprovableChecks?(target: T, addresses: string[]): Map<string, string>
   /** set if the target file says how a node's return from a fault is seen */
   nodeHealth?: {
